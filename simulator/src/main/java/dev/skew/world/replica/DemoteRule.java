@@ -6,8 +6,9 @@ import dev.skew.world.topology.NodeId;
 /**
  * The primary's side of a switchover: what there is, then no more writes, and what there is.
  *
- * <p>It takes writes again when the candidate gives up, or breaks down before it has taken over.
- * Otherwise it does not, for the candidate may be the primary by now, and asks until it knows.
+ * <p>While the candidate catches up, the primary may give up on it and take writes again. After its
+ * final answer it may not, like a participant of two-phase commit that has voted: the candidate may
+ * be the primary by now, and the word of it lost. Then it asks until it knows.
  */
 final class DemoteRule {
 
@@ -26,7 +27,7 @@ final class DemoteRule {
   /** The process may have ended in the middle of a switchover. */
   void start() {
     if (state.handover != null) {
-      ask(state.handover);
+      doubt(state.handover);
     }
   }
 
@@ -34,18 +35,35 @@ final class DemoteRule {
     context.send(from, new ReplicaMessage.Executed(number, state.executed));
   }
 
-  void onDemote(NodeId from, long number) {
-    if (state.source().isPresent()) {
+  /** Of two candidates it answers the first; the other follows that one, or times out. */
+  void onDemote(NodeId from, ReplicaMessage.Demote demote) {
+    boolean isPromised = state.handover != null && !state.handover.candidate().equals(from);
+    if (state.source().isPresent() || isPromised) {
       return;
     }
     setReadOnly(true);
-    state.handover = new Handover(from, number);
+    state.handover = new Handover(from, demote.session(), demote.isFinal());
     ask(state.handover);
   }
 
   void onTimer(long number) {
     if (state.handover != null && state.handover.session() == number) {
-      ask(state.handover);
+      doubt(state.handover);
+    }
+  }
+
+  void onDisconnected(NodeId peer) {
+    Handover handover = state.handover;
+    if (handover != null && handover.candidate().equals(peer) && !handover.isFinal()) {
+      setReadOnly(false);
+    }
+  }
+
+  private void doubt(Handover handover) {
+    if (handover.isFinal()) {
+      ask(handover);
+    } else {
+      setReadOnly(false);
     }
   }
 
@@ -68,13 +86,6 @@ final class DemoteRule {
 
   void onReinstate(long number) {
     if (state.handover != null && state.handover.session() == number) {
-      setReadOnly(false);
-    }
-  }
-
-  /** Had the candidate taken over before it broke down, it would have said so first. */
-  void onDisconnected(NodeId peer) {
-    if (state.handover != null && state.handover.candidate().equals(peer)) {
       setReadOnly(false);
     }
   }

@@ -172,7 +172,7 @@ public final class MysqlNode {
     } else if (message instanceof ReplicaMessage.Executed answer) {
       takeover.onAnswer(answer.session(), answer.executed());
     } else if (message instanceof ReplicaMessage.Demote demote) {
-      demotion.onDemote(from, demote.session());
+      demotion.onDemote(from, demote);
     } else if (message instanceof ReplicaMessage.Demoted demoted) {
       takeover.onDemoted(from, demoted);
     } else if (message instanceof ReplicaMessage.Reinstate reinstate) {

@@ -171,8 +171,12 @@ public sealed interface ReplicaMessage extends WireMessage {
     }
   }
 
-  /** The candidate of a switchover to its source: accept no more writes and say what you have. */
-  record Demote(long session) implements ReplicaMessage {
+  /**
+   * The candidate of a switchover to its source: accept no more writes and say what you have.
+   *
+   * @param isFinal whether it will take over on this answer, without asking again
+   */
+  record Demote(long session, boolean isFinal) implements ReplicaMessage {
 
     @Override
     public String kind() {

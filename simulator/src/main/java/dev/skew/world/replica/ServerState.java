@@ -41,8 +41,12 @@ final class ServerState {
     this.readOnly = source != null;
   }
 
-  /** A switchover, by the candidate's number. */
-  record Handover(NodeId candidate, long session) {}
+  /**
+   * A switchover, by the candidate's number.
+   *
+   * @param isFinal whether the candidate may take over without asking again
+   */
+  record Handover(NodeId candidate, long session, boolean isFinal) {}
 
   /** From whom it replicates. */
   Optional<NodeId> source() {

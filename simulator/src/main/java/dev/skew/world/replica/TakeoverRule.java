@@ -23,8 +23,14 @@ final class TakeoverRule {
     PRE_SYNCHRONIZING,
     /** The primary takes no more writes, and the candidate executes the last ones. */
     LOCKED,
+    /** It makes sure that the primary has not given up on it meanwhile, and will not. */
+    CONFIRMING,
     /** The candidate executes what it has received. */
-    DRAINING
+    DRAINING;
+
+    boolean locksThePrimary() {
+      return this == LOCKED || this == CONFIRMING;
+    }
   }
 
   private final ServerContext context;
@@ -65,7 +71,7 @@ final class TakeoverRule {
 
   /** A primary that has made way may ask long after: what became of the switchover? */
   void onDemoted(NodeId from, ReplicaMessage.Demoted demoted) {
-    if (phase == Phase.LOCKED && demoted.session() == session) {
+    if (phase.locksThePrimary() && demoted.session() == session) {
       onAnswer(session, demoted.executed());
     } else if (state.source().filter(from::equals).isPresent()) {
       context.send(from, new ReplicaMessage.Reinstate(demoted.session()));
@@ -82,7 +88,8 @@ final class TakeoverRule {
     switch (phase) {
       case SYNCHRONIZING -> enter(Phase.PRE_SYNCHRONIZING);
       case PRE_SYNCHRONIZING -> enter(Phase.LOCKED);
-      case LOCKED -> takeOver(false);
+      case LOCKED -> enter(Phase.CONFIRMING);
+      case CONFIRMING -> takeOver(false);
       case DRAINING -> takeOver(true);
       case NONE -> {}
     }
@@ -121,7 +128,7 @@ final class TakeoverRule {
 
   /** What was begun is undone, for it failed or somebody wants something else. */
   void abandon() {
-    if (phase == Phase.LOCKED) {
+    if (phase.locksThePrimary()) {
       context.send(state.source().orElse(null), new ReplicaMessage.Reinstate(session));
     }
     phase = Phase.NONE;
@@ -132,8 +139,9 @@ final class TakeoverRule {
     phase = next;
     wanted = null;
     session = context.nextSession();
-    if (next == Phase.LOCKED) {
-      context.send(state.source().orElse(null), new ReplicaMessage.Demote(session));
+    if (next.locksThePrimary()) {
+      boolean isFinal = next == Phase.CONFIRMING;
+      context.send(state.source().orElse(null), new ReplicaMessage.Demote(session, isFinal));
     } else if (next != Phase.DRAINING) {
       context.send(state.source().orElse(null), new ReplicaMessage.ExecutedRequest(session));
     }

@@ -108,7 +108,7 @@ class TakeoverTest {
   @Test
   void aPrimaryThatDoesNotHearOfItsSuccessorTakesNoWrites() {
     bench.order(1, new ReplicaOrder.Promote(false));
-    bench.run(Duration.ofNanos(5_500_000));
+    bench.run(Duration.ofNanos(7_500_000));
     bench.cut(0);
     bench.run(Duration.ofSeconds(15));
     Outcome during = bench.put(0, "k", "x").outcome();
@@ -118,6 +118,40 @@ class TakeoverTest {
     assertThat(during).isEqualTo(Outcome.FAILED);
     assertThat(bench.node(1).source()).isEmpty();
     assertThat(bench.node(0).source()).contains(bench.id(1));
+  }
+
+  @Test
+  void aBrokenConnectionDoesNotProveThatNobodyHasTakenOver() {
+    bench.order(1, new ReplicaOrder.Promote(false));
+    bench.run(Duration.ofNanos(7_500_000));
+    bench.cut(0);
+    bench.run(MOMENT);
+
+    bench.crash(1);
+
+    assertThat(bench.put(1, "k", "v").outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.put(0, "k", "w").outcome()).isEqualTo(Outcome.FAILED);
+  }
+
+  @Test
+  void aPrimaryGivesUpOnACandidateThatFallsSilentWhileItCatchesUp() {
+    lockThePrimary();
+
+    bench.cut(1);
+    bench.run(Duration.ofSeconds(6));
+
+    assertThat(bench.put(0, "k", "x").outcome()).isEqualTo(Outcome.OK);
+  }
+
+  @Test
+  void ofTwoCandidatesAtOnceOneTakesOver() {
+    bench.order(1, new ReplicaOrder.Promote(false));
+    bench.order(2, new ReplicaOrder.Promote(false));
+    bench.run(MOMENT);
+
+    assertThat(bench.events(ReplicaEvent.Promoted.class)).hasSize(1);
+    assertThat(bench.node(2).source()).contains(bench.id(1));
+    assertThat(bench.put(1, "k", "v").outcome()).isEqualTo(Outcome.OK);
   }
 
   /** The candidate cannot execute the last write, so that the primary is kept waiting. */
