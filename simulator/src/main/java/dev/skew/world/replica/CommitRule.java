@@ -29,9 +29,13 @@ final class CommitRule {
   private record Pending(
       long index, LoggedTransaction transaction, @Nullable NodeId client, long request) {}
 
+  /** A statement that changes nothing, if the log up to {@code index} comes to be committed. */
+  private record Vain(long index, NodeId client, long request) {}
+
   private final ServerContext context;
   private final ServerState state;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
+  private final ArrayDeque<Vain> vain = new ArrayDeque<>();
 
   /** The transaction that finds no room on the disk, 0 for none: those after it are not written. */
   private long blockedIndex;
@@ -45,6 +49,11 @@ final class CommitRule {
   void onWrite(NodeId client, ClientRequest request) {
     if (state.readOnly) {
       context.refuse(client, request.id(), SqlError.readOnly());
+      return;
+    }
+    if (request.operation() instanceof Operation.Delete delete && !isThere(delete.key())) {
+      vain.addLast(new Vain(isIdle() ? 0 : pending.getLast().index(), client, request.id()));
+      answerVain(0);
       return;
     }
     RowChange change = change(request.operation());
@@ -79,6 +88,7 @@ final class CommitRule {
         committed(done, done.client());
       }
     }
+    answerVain(index);
     if (isUnblocked) {
       blockedIndex = 0;
       pending.forEach(this::write);
@@ -125,16 +135,28 @@ final class CommitRule {
   /** What is under way is of a history that is no longer this server's. */
   void forget() {
     pending.clear();
+    vain.clear();
     blockedIndex = 0;
   }
 
   private void committed(Pending done, NodeId client) {
     Gtid gtid = done.transaction().gtid();
     context.note(new ReplicaEvent.Committed(context.self, gtid, done.transaction().change().key()));
+    acknowledge(client, done.request(), done.index());
+  }
+
+  /** "0 rows affected", of which a log of rows says nothing. */
+  private void answerVain(long committedIndex) {
+    while (!vain.isEmpty() && vain.getFirst().index() <= committedIndex) {
+      Vain done = vain.removeFirst();
+      acknowledge(done.client(), done.request(), done.index());
+    }
+  }
+
+  private void acknowledge(NodeId client, long request, long index) {
+    String executed = state.executed.toString();
     context.respond(
-        client,
-        new ClientResponse(
-            done.request(), Outcome.OK, List.of(), state.executed.toString(), done.index(), ""));
+        client, new ClientResponse(request, Outcome.OK, List.of(), executed, index, ""));
   }
 
   private void append(LoggedTransaction transaction, @Nullable NodeId client, long request) {
@@ -162,7 +184,7 @@ final class CommitRule {
       RowChange.Kind kind = isThere(put.key()) ? RowChange.Kind.UPDATE : RowChange.Kind.INSERT;
       return new RowChange(kind, put.key(), put.value());
     }
-    return operation instanceof Operation.Delete delete && isThere(delete.key())
+    return operation instanceof Operation.Delete delete
         ? new RowChange(RowChange.Kind.DELETE, delete.key(), null)
         : null;
   }

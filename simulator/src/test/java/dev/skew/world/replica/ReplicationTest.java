@@ -29,6 +29,27 @@ class ReplicationTest {
     assertThat(bench.node(2).rows()).isEqualTo(bench.node(0).rows());
   }
 
+  @Test
+  void toDeleteARowThatIsNotThereSucceedsAndIsNoTransaction() {
+    long request = bench.ask(0, new Operation.Delete("k"), "");
+
+    assertThat(bench.answer(request).outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.node(0).executed().lastOf("mysql-0")).isZero();
+  }
+
+  @Test
+  void whoDeletesARowASecondTimeWaitsUntilItIsGoneForSure() {
+    bench.put(0, "k", "v");
+    bench.ask(0, new Operation.Delete("k"), "");
+
+    long second = bench.ask(0, new Operation.Delete("k"), "");
+    boolean isEarly = bench.isAnswered(second);
+    bench.run(MOMENT);
+
+    assertThat(isEarly).isFalse();
+    assertThat(bench.answer(second).outcome()).isEqualTo(Outcome.OK);
+  }
+
   /** Asynchronous: no replica is waited for. */
   @Test
   void aWriteIsAcknowledgedThoughNoReplicaCanHear() {
