@@ -18,9 +18,11 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -233,8 +235,20 @@ final class ReplicationObservation implements StoreView, TraceListener {
 
   @Override
   public Collection<String> keys() {
-    MysqlNode source = node(primary);
-    return source == null ? List.of() : source.rows().keySet();
+    Set<String> keys = new LinkedHashSet<>();
+    liveMembers().forEach(node -> keys.addAll(node.rows().keySet()));
+    return keys;
+  }
+
+  @Override
+  public List<NodeId> holders(String key) {
+    return liveMembers().map(MysqlNode::self).toList();
+  }
+
+  private Stream<MysqlNode> liveMembers() {
+    return members.stream()
+        .flatMap(member -> Stream.ofNullable(node(member)))
+        .filter(MysqlNode::isMember);
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,10 @@ final class ReplicationPort implements ReplicaTargets {
               + source.name()
               + " is not available; a switchover needs it, --force does without it");
     }
-    return servers.missing().stream()
+    Stream<NodeId> cutOff =
+        servers.replicas().stream()
+            .filter(each -> !each.equals(node.self()) && !isReachable(node.self(), each));
+    return Stream.concat(servers.missing().stream(), cutOff)
         .map(each -> each.name() + " is unreachable; a switchover needs every replica")
         .findFirst()
         .or(this::standstill);

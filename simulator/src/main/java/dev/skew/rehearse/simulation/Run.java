@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a scenario, from the first boot to the report. It moves when it is told to, as far as
@@ -58,7 +57,10 @@ public final class Run implements AutoCloseable {
   private final List<ViolationReport> violations = new ArrayList<>();
   private final List<Judged> judged = new ArrayList<>();
   private final CheckSuite consensusChecks;
-  private final @Nullable CheckSuite storeChecks;
+
+  /** Those whose replicas come together by and by. */
+  private final List<Judged> converging;
+
   private long nowNanos;
   private long stopNanos;
   private int performed;
@@ -114,13 +116,16 @@ public final class Run implements AutoCloseable {
             new EtcdStoreView(cluster.consensus()));
     this.consensusChecks.watch(cluster.consensus());
     StoreObservation store = cluster.store();
-    this.storeChecks =
-        store == null ? null : judge(Workload.Target.STORE, CheckOptions.forQuorumStore(), store);
+    if (store != null) {
+      judge(Workload.Target.STORE, CheckOptions.forQuorumStore(), store);
+    }
     ReplicationObservation replication = cluster.replication();
     if (replication != null) {
       judge(Workload.Target.REPLICAS, CheckOptions.forReplicas(), replication);
       replication.listenTo(cluster.trace());
     }
+    this.converging =
+        judged.stream().filter(each -> each.target() != Workload.Target.CONSENSUS).toList();
     watch();
     List<Onlooker> onlookers =
         new ArrayList<>(new RemedyDesk(request, cluster, nemesis).onlookers());
@@ -289,23 +294,23 @@ public final class Run implements AutoCloseable {
   }
 
   private void followDisturbance(long atNanos) {
-    CheckSuite checks = storeChecks;
-    StoreObservation store = cluster.store();
-    if (checks == null || store == null) {
+    if (converging.isEmpty()) {
       return;
     }
     long faultNanos = observers.recovery().lastFaultNanos();
     boolean nowDisturbed = nemesis.isDisturbing();
     if (nowDisturbed && !disturbed) {
-      checks.onDisturbed(atNanos);
+      converging.forEach(each -> each.checks().onDisturbed(atNanos));
     } else if (!nowDisturbed && faultNanos > healedNanos) {
       // Also after a fault that was over before anybody looked, or that was done at once.
       healedNanos = faultNanos;
-      checks.onHealed(faultNanos);
+      converging.forEach(each -> each.checks().onHealed(faultNanos));
     }
     disturbed = nowDisturbed;
-    if (checks.awaitsConvergence()) {
-      checks.lookAt(atNanos, store);
+    for (Judged each : converging) {
+      if (each.checks().awaitsConvergence()) {
+        each.checks().lookAt(atNanos, each.view());
+      }
     }
   }
 

@@ -60,11 +60,11 @@ public record CheckOptions(
    */
   public static CheckOptions forReplicas() {
     return new CheckOptions(
-        EnumSet.range(CheckKind.LOST_WRITES, CheckKind.CAUSALITY),
+        EnumSet.range(CheckKind.LOST_WRITES, CheckKind.CONVERGENCE),
         EnumSet.of(Consistency.LINEARIZABLE),
         DEFAULT_BUDGET,
-        0,
-        0);
+        5 * SimTime.MINUTE,
+        5 * SimTime.SECOND);
   }
 
   /** Whether the store promises to look as if there were one copy of each key. */

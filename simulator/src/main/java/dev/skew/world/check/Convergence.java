@@ -85,10 +85,10 @@ final class Convergence implements Checker {
   private void violation(long atNanos, List<String> apart, StoreView store) {
     StringBuilder evidence = new StringBuilder();
     for (String key : apart.subList(0, Math.min(NAMED, apart.size()))) {
-      for (NodeId owner : store.owners(key)) {
-        String held = Stories.found(store.values(owner, key));
+      for (NodeId holder : store.holders(key)) {
+        String held = Stories.found(store.values(holder, key));
         evidence.append(evidence.isEmpty() ? "" : "\n");
-        evidence.append(key).append(" on ").append(owner.name()).append(": ").append(held);
+        evidence.append(key).append(" on ").append(holder.name()).append(": ").append(held);
       }
     }
     findings.violation(
@@ -114,9 +114,9 @@ final class Convergence implements Checker {
   }
 
   private static boolean differs(String key, StoreView store) {
-    List<NodeId> owners = store.owners(key);
-    for (int i = 1; i < owners.size(); i++) {
-      if (!store.values(owners.get(0), key).equals(store.values(owners.get(i), key))) {
+    List<NodeId> holders = store.holders(key);
+    for (int i = 1; i < holders.size(); i++) {
+      if (!store.values(holders.get(0), key).equals(store.values(holders.get(i), key))) {
         return true;
       }
     }

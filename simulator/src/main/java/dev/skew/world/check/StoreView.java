@@ -13,6 +13,11 @@ public interface StoreView {
   /** The replicas that are responsible for a key and alive, always in the same order. */
   List<NodeId> owners(String key);
 
+  /** Who is alive and should come to hold a key: its owners, and whoever copies from them. */
+  default List<NodeId> holders(String key) {
+    return owners(key);
+  }
+
   /** What a replica holds: empty for an absent key, more than one value for siblings, in order. */
   List<String> values(NodeId owner, String key);
 }

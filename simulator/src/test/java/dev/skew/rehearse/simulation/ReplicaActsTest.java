@@ -52,12 +52,39 @@ class ReplicaActsTest {
   }
 
   @Test
+  void aReplicaThatFellOutOfTheLogConvergesOnlyWhenItIsRebuilt() {
+    String scenario = SERVERS.replace("60s", "6m") + "expect: [{ invariant: convergence }]";
+    TimedCommand stop = at(5, "chaos replication stop --nodes mysql-2 --duration 30s");
+
+    Report left = play(scenario, stop);
+    Report rebuilt = play(scenario, stop, at(60, "chaos replication rebuild --nodes mysql-2"));
+
+    assertThat(left.violations())
+        .extracting(Report.ViolationReport::invariant)
+        .containsExactly("convergence");
+    assertThat(rebuilt.verdict()).isEqualTo(Report.Verdict.PASSED);
+  }
+
+  @Test
   void aReplicaThatIsAddedAfterThatIsACopy() {
     Report report = run(at(10, REMOVE), at(40, ADD));
 
     assertThat(texts(report)).contains("mysql-2 is a copy of mysql-0");
     assertThat(measured(report, "replicas-broken")).isZero();
     assertThat(measured(report, "diverged-replicas")).isZero();
+  }
+
+  @Test
+  void aSwitchoverIsRefusedThatAReplicaWouldNotHearOf() {
+    Report report =
+        run(
+            at(10, "chaos network partition --nodes mysql-2 --duration 3s"),
+            at(11, "chaos replication promote --node mysql-1"));
+
+    assertThat(texts(report))
+        .contains(
+            "refused: chaos replication promote --node mysql-1: mysql-2 is unreachable; a"
+                + " switchover needs every replica");
   }
 
   @Test
