@@ -143,8 +143,7 @@ final class PartitionRepair {
         nodes.stream().max(byCommit.thenComparing(Comparator.reverseOrder())).orElseThrow();
     RaftWal.Backup found = wal(source).backup();
     RaftWal.Backup fresh = found.ofNewCluster(++clusters, Configuration.ofVoters(nodes));
-    nodes.forEach(node -> software(node).restore(fresh));
-    start(nodes);
+    startWith(fresh, nodes);
     long discarded = found.lastIndex() - fresh.lastIndex();
     answer.onAnswer(
         true,
@@ -200,7 +199,17 @@ final class PartitionRepair {
   }
 
   private void startWithDataOf(NodeId leader, List<NodeId> nodes) {
-    RaftWal.Backup backup = wal(leader).backup().ofFollower(leader);
+    startWith(wal(leader).backup().ofFollower(leader), nodes);
+  }
+
+  /** Somebody may have started them during the copy; no data is exchanged under a process. */
+  private void startWith(RaftWal.Backup backup, List<NodeId> nodes) {
+    List<NodeId> running = nodes.stream().filter(group::isUp).toList();
+    if (!running.isEmpty()) {
+      stop(running);
+      after(0, () -> startWith(backup, nodes));
+      return;
+    }
     nodes.forEach(node -> software(node).restore(backup));
     start(nodes);
   }

@@ -57,6 +57,15 @@ class PartitionRepairTest {
   private static final String FORCE = entry(11, "chaos raft promote --force --nodes etcd-3,etcd-4");
 
   @Test
+  void aMemberThatIsStartedWhileItsNewDataIsCopiedStartsOnceMoreWithThem() {
+    Report report = run(FORCE, entry(12, "chaos node restart --nodes etcd-3"));
+
+    assertThat(texts(report))
+        .containsSubsequence("etcd-3 is down", "etcd-3 runs", "etcd-3 is down", "etcd-3 runs");
+    assertThat(measured(report, "leaders-at-once")).isEqualTo(2);
+  }
+
+  @Test
   void aMinorityThatIsPromotedByForceAcknowledgesWritesThatItsReturnLoses() {
     Report report =
         run(
