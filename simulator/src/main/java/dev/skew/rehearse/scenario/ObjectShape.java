@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -113,11 +114,25 @@ final class ObjectShape<T> implements Shape<T> {
         alternatives.forEach(group -> group.forEach(values::meant));
       } else if (keys.contains(key)) {
         values.putNode(key, tuple.getValueNode());
+      } else if (isCutOff(mapping, tuple)) {
+        place.problem(
+            scalar,
+            "between braces a comma ends a value; put quotes around the one that goes on with "
+                + Nodes.shorten(key));
       } else {
         place.child(Nodes.shorten(key)).problem(scalar, "unknown key" + Nearest.hint(key, keys));
         Nearest.of(key, keys).ifPresent(values::meant);
       }
     }
+  }
+
+  /** In {@code {nodes: a,b}} YAML sees a key {@code b} without a value. */
+  private static boolean isCutOff(MappingNode mapping, NodeTuple tuple) {
+    return mapping.getFlowStyle() == FlowStyle.FLOW
+        && mapping.getValue().indexOf(tuple) > 0
+        && tuple.getValueNode() instanceof ScalarNode value
+        && value.isPlain()
+        && value.getValue().isEmpty();
   }
 
   private <V> void readField(Field<T, V> field, Values values, T base) {

@@ -384,6 +384,16 @@ class ScenarioMistakesTest {
   }
 
   @Test
+  void aCommaThatCutsACommandShortIsNamedAsTheCause() {
+    String timeline = "timeline: [{ at: 1s, fault: chaos node crash --nodes etcd-0,etcd-1 }]";
+
+    assertThat(problems(HEAD + timeline))
+        .containsExactly(
+            "test.yaml:9:61: timeline[0]: between braces a comma ends a value; put quotes around"
+                + " the one that goes on with etcd-1");
+  }
+
+  @Test
   void aKeyWithAnErrorInItIsNotMissedBesides() {
     assertThat(problems("naem: a\nduration: 1m\ntopology: { nodes: [{ role: etcd }] }"))
         .containsExactly("test.yaml:1:1: naem: unknown key; did you mean name?");
