@@ -24,7 +24,7 @@ class ByzantineTest {
   private static final StoreLies OTHER_VALUES = new StoreLies(1, true, false, false);
   private static final StoreLies OLD_VALUES = new StoreLies(1, false, true, false);
 
-  private StoreBench bench = bench(Versioning.LAST_WRITE_WINS);
+  private StoreBench bench = bench(Versioning.HLC);
 
   /** Reads are the only way to find out about a difference. */
   private static StoreBench bench(Versioning versioning) {
@@ -178,8 +178,7 @@ class ByzantineTest {
     List<Integer> replicas = bench.replicasOf(KEY);
     int liar = replicas.get(0);
     int victim = replicas.get(1);
-    bench.split(Set.of(liar));
-    bench.put(liar, KEY, "v"); // is on the liar's disk alone
+    bench.putHalfway(liar, KEY, "v", Set.of(liar)); // is on the liar's disk alone
     bench.lie(liar, OTHER_VALUES);
     bench.heal();
 

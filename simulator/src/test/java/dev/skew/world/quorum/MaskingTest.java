@@ -21,7 +21,7 @@ class MaskingTest {
   private static final String KEY = "k1";
   private static final StoreLies OTHER_VALUES = new StoreLies(1, true, false, false);
 
-  private StoreBench bench = bench(Versioning.LAST_WRITE_WINS, 1, StoreSettings.Trees.OFF);
+  private StoreBench bench = bench(Versioning.HLC, 1, StoreSettings.Trees.OFF);
   private int stranger = bench.strangerTo(KEY);
   private List<Integer> replicas = bench.replicasOf(KEY);
 
@@ -49,8 +49,7 @@ class MaskingTest {
 
   /** A write that its coordinator brings to one replica and is not done with. */
   private void putOn(int replica, String value) {
-    bench.split(Set.of(replica, stranger));
-    ClientResponse response = bench.put(stranger, KEY, value);
+    ClientResponse response = bench.putHalfway(stranger, KEY, value, Set.of(replica, stranger));
     assertThat(response.outcome()).isEqualTo(Outcome.UNKNOWN);
     bench.heal();
   }
@@ -58,7 +57,7 @@ class MaskingTest {
   @ParameterizedTest
   @EnumSource(
       value = Versioning.class,
-      names = {"LAST_WRITE_WINS", "VECTOR_CLOCK"})
+      names = {"LAST_WRITE_WINS", "HLC", "VECTOR_CLOCK"})
   void whatOnlyALiarKnowsOfIsNotRead(Versioning versioning) {
     use(bench(versioning, 1, StoreSettings.Trees.OFF));
     int liar = replicas.get(0);
@@ -75,7 +74,7 @@ class MaskingTest {
 
   @Test
   void withoutMaskingItIsReadAndSpread() {
-    use(bench(Versioning.LAST_WRITE_WINS, 0, StoreSettings.Trees.OFF));
+    use(bench(Versioning.HLC, 0, StoreSettings.Trees.OFF));
     int liar = replicas.get(0);
     bench.put(stranger, KEY, "old");
     putOn(liar, "new");
@@ -128,7 +127,7 @@ class MaskingTest {
 
   @Test
   void hearsayOfAWriteIsConfirmedWhenItsHintComes() {
-    use(bench(Versioning.LAST_WRITE_WINS, 1, StoreSettings.Trees.DEFAULT));
+    use(bench(Versioning.HLC, 1, StoreSettings.Trees.DEFAULT));
     int second = replicas.get(1);
     bench.put(stranger, KEY, "old");
     putOn(replicas.get(0), "new");

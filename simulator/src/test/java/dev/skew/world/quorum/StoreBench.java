@@ -181,6 +181,20 @@ public final class StoreBench {
     return call(node, new Operation.Put(key, value), "");
   }
 
+  /** A write that gets to one side only: it is cut off just when the row is to be sent. */
+  ClientResponse putHalfway(int node, String key, String value, Set<Integer> side) {
+    drop(
+        (from, message) -> {
+          if (message instanceof StoreMessage.Mutate) {
+            split(side);
+          }
+          return false;
+        });
+    ClientResponse response = put(node, key, value);
+    drop((from, message) -> false);
+    return response;
+  }
+
   public ClientResponse get(int node, String key) {
     return call(node, new Operation.Get(key, Consistency.QUORUM), "");
   }
