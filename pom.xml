@@ -59,7 +59,9 @@
     <nullaway.version>0.12.10</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <argLine/>
-    <jdk25.argLine>-Xmx2g -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
+    <!-- As in the launcher. Otherwise optimizing takes two fifths of a test process's time. -->
+    <jit.argLine>-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
+    <jdk25.argLine>${jit.argLine} -Xmx2g -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
     <maven.test.skip>false</maven.test.skip>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
   </properties>
@@ -304,7 +306,7 @@
               <include>**/*Test.class</include>
               <include>**/*Spec.class</include>
             </includes>
-            <argLine>@{argLine} -Xmx2g -XX:+UseSerialGC</argLine>
+            <argLine>@{argLine} ${jit.argLine} -Xmx2g -XX:+UseSerialGC</argLine>
           </configuration>
         </plugin>
         <plugin>
