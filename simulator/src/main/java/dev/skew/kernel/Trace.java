@@ -16,7 +16,7 @@ public final class Trace {
   private static final int LATEST = 20;
 
   private final EventQueue queue;
-  private final TraceHash hash = new TraceHash();
+  private final TraceHash hash;
   private final List<Seat> seats = new ArrayList<>();
   private final Map<Class<?>, TraceListener[]> audiences = new HashMap<>(); // never iterated
   private final @Nullable TraceEvent[] latest = new @Nullable TraceEvent[LATEST];
@@ -33,7 +33,12 @@ public final class Trace {
   }
 
   public Trace(EventQueue queue) {
+    this(queue, TraceHashing.RELEASED_TEXT);
+  }
+
+  public Trace(EventQueue queue, TraceHashing hashing) {
     this.queue = queue;
+    this.hash = new TraceHash(hashing);
   }
 
   /** Records an event at the present virtual instant. */

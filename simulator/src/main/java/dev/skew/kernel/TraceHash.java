@@ -11,7 +11,16 @@ public final class TraceHash implements TraceFields {
   /** Odd, so that multiplying by it loses nothing; from Steele and Vigna's mixers (2021). */
   private static final long MULTIPLIER = 0xd1342543de82ef95L;
 
+  private final TraceHashing hashing;
   private long hash = 0x6a09e667f3bcc908L;
+
+  public TraceHash() {
+    this(TraceHashing.RELEASED_TEXT);
+  }
+
+  TraceHash(TraceHashing hashing) {
+    this.hashing = hashing;
+  }
 
   void begin(long atNanos, String kind) {
     fold(atNanos);

@@ -16,6 +16,9 @@ public enum RulePack {
   /** As runbooks have them, with their mistakes: for comparison. */
   AS_PRINTED("as-printed.yml");
 
+  /** The class path directory of the current rule files. */
+  public static final String DIRECTORY = "/rules/";
+
   private final String fileName;
 
   RulePack(String fileName) {
@@ -56,8 +59,13 @@ public enum RulePack {
   }
 
   public List<RuleGroup> groups() {
+    return groups(DIRECTORY);
+  }
+
+  /** The rules of the version of this file in a class path directory. */
+  public List<RuleGroup> groups(String directory) {
     try {
-      return RuleFile.read(fileName, text(), RuleFile.Dialect.DEFAULT).groups();
+      return RuleFile.read(fileName, text(directory), RuleFile.Dialect.DEFAULT).groups();
     } catch (BadFileException e) {
       throw new IllegalStateException("a shipped rule file is wrong: " + e.getMessage(), e);
     }
@@ -65,7 +73,12 @@ public enum RulePack {
 
   /** The text of the file. */
   public String text() {
-    try (InputStream in = RulePack.class.getResourceAsStream("/rules/" + fileName)) {
+    return text(DIRECTORY);
+  }
+
+  /** The text of the version of this file in a class path directory. */
+  public String text(String directory) {
+    try (InputStream in = RulePack.class.getResourceAsStream(directory + fileName)) {
       if (in == null) {
         throw new IllegalStateException("the program was built without its rules/" + fileName);
       }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param members nodes and clients as node selectors see them
  * @param services the call graph, null when it could not be read
  * @param releases of the store's software
+ * @param model whose built-in rules apply
  */
 record Names(
     boolean certain,
@@ -28,7 +29,8 @@ record Names(
     List<String> workloads,
     List<Member> members,
     @Nullable CallGraph services,
-    Releases releases) {
+    Releases releases,
+    Model model) {
 
   long count(Topology.Role role) {
     return members.stream().filter(member -> member.role().equals(role.label())).count();

@@ -41,7 +41,7 @@ final class RemedyTable {
           .with(FAULT)
           .with(AFTER)
           .with(COMMENT)
-          .check(RemedyTable::checkAlert, ALERT)
+          .check(values -> values.place().later(names -> checkAlert(values, names.model())), ALERT)
           .check(values -> CommandField.check(values, FAULT, Given.NOTHING), FAULT)
           .make(
               values ->
@@ -60,8 +60,8 @@ final class RemedyTable {
     return new Remedy(parts.alert(), parts.after(), act, parts.comment());
   }
 
-  private static void checkAlert(Values values) {
-    Set<String> names = RulePack.alertNames();
+  private static void checkAlert(Values values, Model model) {
+    Set<String> names = RulePack.alertNames(model.rules());
     String alert = values.get(ALERT);
     if (!names.contains(alert)) {
       values.reject(ALERT, "no shipped rule has this alert" + Nearest.hint(alert, names));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param remedies what follows an alert by itself
  * @param expect what must come true, with which a scenario is its own test
  * @param drill what makes it a drill; empty where it is none
+ * @param model the version of the simulation model that runs it
  */
 public record Scenario(
     String name,
@@ -31,13 +32,44 @@ public record Scenario(
     List<TimelineEntry> timeline,
     List<Remedy> remedies,
     List<Expectation> expect,
-    Optional<DrillPart> drill) {
+    Optional<DrillPart> drill,
+    Model model) {
 
   public Scenario {
     workloads = List.copyOf(workloads);
     timeline = List.copyOf(timeline);
     remedies = List.copyOf(remedies);
     expect = List.copyOf(expect);
+  }
+
+  /** A scenario of the default model. */
+  public Scenario(
+      String name,
+      String description,
+      String teaches,
+      Instant start,
+      Duration duration,
+      Topology topology,
+      Machinery machinery,
+      List<Workload> workloads,
+      List<TimelineEntry> timeline,
+      List<Remedy> remedies,
+      List<Expectation> expect,
+      Optional<DrillPart> drill) {
+    this(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        expect,
+        drill,
+        Model.DEFAULT);
   }
 
   /** Whom a workload asks; null for the null name, which stands for all workloads. */

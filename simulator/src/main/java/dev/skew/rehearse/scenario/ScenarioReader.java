@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Reads scenario files; reports everything that is wrong with one at once. */
 public final class ScenarioReader {
@@ -67,26 +70,56 @@ public final class ScenarioReader {
    * @throws ScenarioException with every problem
    */
   public static Scenario read(String name, String text) throws ScenarioException {
+    return read(name, text, null);
+  }
+
+  /**
+   * Reads a text under a given model.
+   *
+   * @param model overrides the file's own; null for that of the file, or else the default
+   * @throws ScenarioException with every problem
+   */
+  public static Scenario read(String name, String text, @Nullable Model model)
+      throws ScenarioException {
     Problems problems = new Problems(name);
-    Scenario scenario = read(text, problems);
+    Scenario scenario = parse(text, model, problems);
     if (problems.count() > 0) {
       throw new ScenarioException(problems.inOrder());
     }
     return Objects.requireNonNull(scenario);
   }
 
-  private static @Nullable Scenario read(String text, Problems problems) {
+  private static @Nullable Scenario parse(String text, @Nullable Model chosen, Problems problems) {
     Node root = YamlTree.read(text, KIND, problems);
     if (root == null) {
       return null;
     }
     List<Consumer<Names>> later = new ArrayList<>();
-    Values values = ScenarioTable.SCENARIO.readFields(root, new Place(problems, later), null);
+    Model model = chosen == null ? declaredModel(root) : chosen;
+    Values values =
+        ScenarioTable.SCENARIO.readFields(
+            root, new Place(problems, later), ScenarioTable.defaults(model));
     if (values == null) {
       return null;
     }
+    values.put(ScenarioTable.MODEL.key(), model.number());
     Names names = ScenarioTable.names(values, problems::noneBelow);
     later.forEach(check -> check.accept(names));
     return ScenarioTable.SCENARIO.make(values);
+  }
+
+  /** The model supplies the defaults of other fields. Errors in it are reported with theirs. */
+  private static Model declaredModel(Node root) {
+    if (root instanceof MappingNode mapping) {
+      for (NodeTuple field : mapping.getValue()) {
+        if (field.getKeyNode() instanceof ScalarNode key
+            && key.getValue().equals(ScenarioTable.MODEL.key())) {
+          Place unreported = new Place(new Problems(""), new ArrayList<>());
+          Integer number = ScenarioTable.MODEL.shape().read(field.getValueNode(), unreported, null);
+          return number == null ? Model.DEFAULT : Model.of(number);
+        }
+      }
+    }
+    return Model.DEFAULT;
   }
 }

@@ -21,27 +21,7 @@ final class ScenarioTable {
 
   private static final Duration LONGEST = Duration.ofDays(31);
 
-  private static final Scenario TEMPLATE =
-      new Scenario(
-          "",
-          "",
-          "",
-          Instant.parse("2026-01-01T00:00:00Z"),
-          Duration.ofMinutes(1),
-          new Topology(List.of(), List.of()),
-          new Machinery(
-              ConsensusSettings.DEFAULT,
-              StoreSettings.DEFAULT,
-              ReplicationSettings.DEFAULT,
-              ClockSettings.DEFAULT,
-              LinkSettings.DEFAULT,
-              NodeSettings.DEFAULT,
-              ServiceTable.standard()),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          Optional.empty());
+  private static final Scenario TEMPLATE = defaults(Model.DEFAULT);
 
   private static final Field<Scenario, String> NAME =
       Field.required("name", Scalars.name("a name"), Scenario::name, "As reports show it.");
@@ -54,6 +34,12 @@ final class ScenarioTable {
           Scalars.text(300),
           Scenario::teaches,
           "What one learns from it, in a line, as the table of scenarios shows it.");
+  static final Field<Scenario, Integer> MODEL =
+      Field.of(
+          "model",
+          Scalars.count(1, Model.DEFAULT.number()),
+          scenario -> scenario.model().number(),
+          "Version of the simulation model. `--model` and the HTTP field `model` override it.");
   private static final Field<Scenario, Instant> START =
       Field.of(
           "start", new InstantShape(), Scenario::start, "Wall date at which virtual time begins.");
@@ -123,6 +109,7 @@ final class ScenarioTable {
           .with(NAME)
           .with(DESCRIPTION)
           .with(TEACHES)
+          .with(MODEL)
           .with(START)
           .with(DURATION)
           .with(TOPOLOGY)
@@ -145,6 +132,24 @@ final class ScenarioTable {
           .make(ScenarioTable::scenario);
 
   private ScenarioTable() {}
+
+  /** The values of the fields that a file omits. */
+  static Scenario defaults(Model model) {
+    return new Scenario(
+        "",
+        "",
+        "",
+        Instant.parse("2026-01-01T00:00:00Z"),
+        Duration.ofMinutes(1),
+        new Topology(List.of(), List.of()),
+        model.machinery(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        model);
+  }
 
   private static <V> Field<Scenario, V> machinery(
       String key, Shape<V> shape, Function<Machinery, V> get, String doc) {
@@ -171,7 +176,8 @@ final class ScenarioTable {
         values.get(TIMELINE),
         values.get(REMEDIES),
         values.get(EXPECT),
-        values.get(DRILL));
+        values.get(DRILL),
+        Model.of(values.get(MODEL)));
   }
 
   private static void refuseTwinWorkloads(Values values) {
@@ -228,6 +234,7 @@ final class ScenarioTable {
         certainPaths.test(SERVICES.key()) ? values.get(SERVICES) : null,
         certainPaths.test(STORE.key())
             ? new Releases(values.get(STORE).software().releases())
-            : Releases.ALIKE);
+            : Releases.ALIKE,
+        Model.of(values.get(MODEL)));
   }
 }

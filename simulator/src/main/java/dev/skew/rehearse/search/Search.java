@@ -84,7 +84,7 @@ public final class Search {
       Crew crew,
       Predicate<SearchResult> goOn)
       throws NothingToSearchException, BadFileException {
-    Stage stage = Stage.of(request.file(), request.text());
+    Stage stage = Stage.of(request.file(), request.text(), scenario.model());
     Promises promises = new Promises(request, scenario, stage);
     promises.requireBreakable();
     List<FaultKind> kinds = FaultMenu.of(scenario);

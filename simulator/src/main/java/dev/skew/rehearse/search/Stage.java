@@ -4,6 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.scenario.Model;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,13 +28,15 @@ final class Stage {
 
   /** What speaks of the timeline, or is written anew. */
   private static final Set<String> REWRITTEN =
-      Set.of("name", "description", "teaches", "duration", "timeline", "expect", "drill");
+      Set.of("name", "description", "teaches", "model", "duration", "timeline", "expect", "drill");
 
   private final String text;
+  private final Model model;
   private final List<String> kept = new ArrayList<>();
   private final List<String> expectations = new ArrayList<>();
 
-  private Stage(String text) {
+  private Stage(String text, Model model) {
+    this.model = model;
     this.text = text;
   }
 
@@ -43,8 +46,13 @@ final class Stage {
    * @param text of a scenario that has been read without problems
    */
   static Stage of(String file, String text) throws BadFileException {
+    return of(file, text, Model.DEFAULT);
+  }
+
+  /** The same under a model. Findings name it, so that they reproduce after an upgrade. */
+  static Stage of(String file, String text, Model model) throws BadFileException {
     Problems problems = new Problems(file);
-    Stage stage = new Stage(text);
+    Stage stage = new Stage(text, model);
     if (YamlTree.read(text, KIND, problems) instanceof MappingNode root) {
       List<NodeTuple> entries = root.getValue();
       for (int i = 0; i < entries.size(); i++) {
@@ -103,6 +111,7 @@ final class Stage {
    */
   String scenario(String name, int seconds, List<String> timeline, List<String> expect) {
     StringBuilder scenario = new StringBuilder("name: ").append(name);
+    scenario.append("\nmodel: ").append(model.number());
     scenario.append("\nduration: ").append(PlacedFault.seconds(seconds)).append('\n');
     kept.forEach(each -> scenario.append(each).append('\n'));
     list(scenario, "timeline", timeline);
@@ -137,7 +146,7 @@ final class Stage {
     try {
       return value == null
           ? Optional.empty()
-          : Optional.of(of("", value.replacedBy(String.valueOf(count))));
+          : Optional.of(of("", value.replacedBy(String.valueOf(count)), model));
     } catch (BadFileException e) {
       return Optional.empty();
     }

@@ -2,7 +2,6 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.runbook.Checklists;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.Tick;
@@ -74,7 +73,7 @@ public final class Bastion implements AutoCloseable {
    */
   public Bastion(RunRequest request, List<Runbook> runbooks, RunListener listener) {
     this.site = new SiteRecorder(request.scenario());
-    this.monitoring = new Monitoring(request, RulePack.standard());
+    this.monitoring = new Monitoring(request, request.scenario().model().rules());
     this.run =
         Run.begin(
             request, new Listeners(List.of(site, monitoring, new Outcomes(events), listener)));

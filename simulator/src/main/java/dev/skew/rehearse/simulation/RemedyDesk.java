@@ -1,7 +1,6 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.scenario.Remedy;
 import dev.skew.world.fault.FaultEvent;
 import dev.skew.world.fault.Nemesis;
@@ -38,7 +37,8 @@ final class RemedyDesk {
   List<Onlooker> onlookers() {
     return remedies.isEmpty()
         ? List.of()
-        : new Monitoring(request, RulePack.standard(), this::onTransition).onlookers(cluster);
+        : new Monitoring(request, request.scenario().model().rules(), this::onTransition)
+            .onlookers(cluster);
   }
 
   private void onTransition(AlertTransition transition) {

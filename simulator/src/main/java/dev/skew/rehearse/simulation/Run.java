@@ -76,7 +76,7 @@ public final class Run implements AutoCloseable {
    */
   public static Run begin(RunRequest request, RunListener listener) {
     EventQueue queue = new EventQueue();
-    Trace trace = new Trace(queue);
+    Trace trace = new Trace(queue, request.scenario().model().hashing());
     Seed seed = new Seed(request.seed());
     VirtualActorSystem.Options options = VirtualActorSystem.Options.named("sandbox").withSeed(seed);
     VirtualActorSystem actors = VirtualActorSystem.create(queue, trace, options);

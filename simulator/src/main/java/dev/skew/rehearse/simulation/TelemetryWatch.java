@@ -50,7 +50,7 @@ final class TelemetryWatch {
     Monitoring known = monitoring;
     if (known == null) {
       List<RuleGroup> own = listener.ruleGroups();
-      List<RuleGroup> rules = own.isEmpty() ? RulePack.standard() : own;
+      List<RuleGroup> rules = own.isEmpty() ? request.scenario().model().rules() : own;
       known = new Monitoring(request, rules, this::onTransition);
       monitoring = known;
     }

@@ -83,7 +83,8 @@ public record Rehearsal(SimulationRunner runner, Scenario scenario) {
         timeline,
         List.of(),
         scenario.expect(),
-        Optional.empty());
+        Optional.empty(),
+        scenario.model());
   }
 
   private Outcome live(long seed, Optional<FaultClass> fault, List<RuleBook> books) {

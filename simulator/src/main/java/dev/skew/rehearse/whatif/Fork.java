@@ -115,7 +115,8 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
         timeline,
         scenario.remedies(),
         scenario.expect(),
-        scenario.drill());
+        scenario.drill(),
+        scenario.model());
   }
 
   /** What is left of an entry: one that began before the fork and comes again has its past. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problem;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.incident.Reenactment;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
@@ -123,7 +122,7 @@ final class ImportCommand implements Callable<Integer> {
   private void compare(Timeline timeline) throws BadInputException, BadFileException {
     RunRequest base = source.request(services, console);
     RunRequest request = Reenactment.request(file.toString(), timeline, base, begins.nanos());
-    Monitoring monitoring = new Monitoring(request, RulePack.standard());
+    Monitoring monitoring = new Monitoring(request, request.scenario().model().rules());
     Report report = WhichRun.live(request, monitoring, services, console);
     Reenactment both = Reenactment.of(timeline, report, monitoring, begins.nanos());
     if (!format.isJson()) {

@@ -1,5 +1,6 @@
 package dev.skew.serve.http;
 
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Location;
+import org.jspecify.annotations.Nullable;
 
 /** Founds sandboxes, whatever they begin with, and hands out their tokens. */
 final class Founder {
@@ -45,9 +47,14 @@ final class Founder {
    * @throws Problem with everything that is wrong with it, or when it is larger than allowed
    */
   Scenario read(String name, String text) {
+    return read(new ScenarioFolder.Named(name, text));
+  }
+
+  /** The same, under the model that the request selects. */
+  Scenario read(ScenarioFolder.Named named) {
     Scenario scenario;
     try {
-      scenario = ScenarioReader.read(name, text);
+      scenario = ScenarioReader.read(named.file(), named.text(), named.model());
     } catch (ScenarioException e) {
       throw new Problem(StatusCodes.BAD_REQUEST, "the scenario cannot be read")
           .with("problems", e.problems().stream().map(Object::toString).toList());
@@ -68,8 +75,17 @@ final class Founder {
    * @throws Problem as {@link #read} does
    */
   String nameOf(ScenarioFolder.Named scenario) {
-    String ownName = read(scenario.file(), scenario.text()).name();
+    String ownName = read(scenario).name();
     return scenario.file().equals(ScenarioFolder.INLINE) ? ownName : scenario.file();
+  }
+
+  /** The model that a request's field {@code model} selects; null if the field is absent. */
+  static @Nullable Model model(@Nullable Integer number) {
+    try {
+      return number == null ? null : Model.of(number);
+    } catch (IllegalArgumentException e) {
+      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+    }
   }
 
   /** Answers with the id, the tokens, and where the new sandbox is. */

@@ -2,6 +2,7 @@ package dev.skew.serve.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Nearest;
+import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,8 +58,22 @@ final class ScenarioFolder {
     return isSolved && !Files.exists(drills.resolve(name + ENDING)) ? "drills" : "faults";
   }
 
-  /** A scenario that was asked for. */
-  record Named(String file, String text) {}
+  /**
+   * A scenario that was asked for.
+   *
+   * @param model the model that the request selects; null for the scenario's own
+   */
+  record Named(String file, String text, @Nullable Model model) {
+
+    Named(String file, String text) {
+      this(file, text, null);
+    }
+
+    /** The same scenario under the model that a request's field {@code model} selects. */
+    Named under(@Nullable Integer number) {
+      return new Named(file, text, Founder.model(number));
+    }
+  }
 
   /**
    * Finds what a request means: a name from here, the text of a scenario file, or the same as an

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class World implements AutoCloseable {
 
   private final RunRequest request;
+  private final Consumer<Checkpoint> checkpoints;
   private final List<Integer> injections;
   private final List<RuleGroup> rules;
   private final Monitoring monitoring;
@@ -78,14 +80,17 @@ public final class World implements AutoCloseable {
    * @param injections which of them the trainer gave, counted from 0
    * @param runbooks that lie there
    * @param wallMillis the time outside, since the epoch
+   * @param checkpoints receives every checkpoint of the run
    */
   World(
       RunRequest request,
       List<Integer> injections,
       List<RuleGroup> rules,
       List<Runbook> runbooks,
-      long wallMillis) {
+      long wallMillis,
+      Consumer<Checkpoint> checkpoints) {
     this.request = request;
+    this.checkpoints = checkpoints;
     this.injections = new ArrayList<>(injections);
     this.rules = List.copyOf(rules);
     this.monitoring = new Monitoring(request, rules);
@@ -126,6 +131,7 @@ public final class World implements AutoCloseable {
     @Override
     public void onCheckpoint(Checkpoint reached) {
       checkpoint = reached;
+      checkpoints.accept(reached);
     }
 
     @Override

@@ -69,7 +69,8 @@ public final class Worlds {
             state.injections(),
             rules(plan),
             RunbookPack.standardWith(runbooks),
-            clock.millis());
+            clock.millis(),
+            checkpoint -> {});
     state.handling().ticks().forEach(world.checklists()::tick);
     return world;
   }

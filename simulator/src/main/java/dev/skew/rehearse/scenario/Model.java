@@ -1,0 +1,93 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.kernel.TraceHashing;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.scenario.Scenario.Machinery;
+import java.util.List;
+
+/**
+ * The versions of the simulation model, and the only table of what differs between them.
+ *
+ * <p>A released model is frozen: the same scenario, seed and commands give the same trace hash in
+ * every later version of Skew. To change behavior, add a setting and give it its former value in
+ * the rows of the frozen models. Other code reads settings and never compares versions.
+ */
+public enum Model {
+  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/rules/", standardMachinery()),
+  V2(2, TraceHashing.CODES, RulePack.DIRECTORY, standardMachinery());
+
+  /** The model of new runs, and the only one that may still change. */
+  public static final Model DEFAULT = V2;
+
+  /** The model of stored data that names none. */
+  public static final Model UNVERSIONED = V1;
+
+  private final int number;
+  private final TraceHashing hashing;
+  private final String ruleDirectory;
+
+  @SuppressWarnings("ImmutableEnumChecker") // records of unmodifiable lists
+  private final Machinery machinery;
+
+  Model(int number, TraceHashing hashing, String ruleDirectory, Machinery machinery) {
+    this.number = number;
+    this.hashing = hashing;
+    this.ruleDirectory = ruleDirectory;
+    this.machinery = machinery;
+  }
+
+  private static Machinery standardMachinery() {
+    return new Machinery(
+        ConsensusSettings.DEFAULT,
+        StoreSettings.DEFAULT,
+        ReplicationSettings.DEFAULT,
+        ClockSettings.DEFAULT,
+        LinkSettings.DEFAULT,
+        NodeSettings.DEFAULT,
+        ServiceTable.standard());
+  }
+
+  /**
+   * Finds a model by its number.
+   *
+   * @throws IllegalArgumentException if this version of Skew does not have it
+   */
+  public static Model of(long number) {
+    for (Model model : values()) {
+      if (model.number == number) {
+        return model;
+      }
+    }
+    throw new IllegalArgumentException(
+        "unknown model %d: this version of Skew has models 1 to %d%s"
+            .formatted(number, DEFAULT.number, number > 0 ? "; use one of them or upgrade" : ""));
+  }
+
+  /** The number that files, flags and the HTTP API use. */
+  public int number() {
+    return number;
+  }
+
+  /** How messages in trace events enter the trace hash. */
+  public TraceHashing hashing() {
+    return hashing;
+  }
+
+  /** The settings that apply where a scenario file gives none. */
+  Machinery machinery() {
+    return machinery;
+  }
+
+  /** The built-in alert rules. Auto-remediation follows them, so they affect the history. */
+  public List<RuleGroup> rules() {
+    return RulePack.standardPacks().stream()
+        .flatMap(pack -> pack.groups(ruleDirectory).stream())
+        .toList();
+  }
+
+  /** The text of one of the {@linkplain RulePack#standardPacks standard} rule files. */
+  public String ruleText(RulePack pack) {
+    return pack.text(ruleDirectory);
+  }
+}
