@@ -15,6 +15,11 @@ public interface TraceFields {
 
   TraceFields put(String name, boolean value);
 
+  /** A message for people. Trace files show its text; the hash does not depend on the wording. */
+  default TraceFields putReason(String name, Reason reason) {
+    return put(name, reason.text());
+  }
+
   /** Several values of one field, numbers or names, in this order. */
   default TraceFields putAll(String name, List<?> values) {
     for (Object value : values) {

@@ -49,6 +49,11 @@ public final class TraceHash implements TraceFields {
     return this;
   }
 
+  @Override
+  public TraceHash putReason(String name, Reason reason) {
+    return put(name, hashing == TraceHashing.CODES ? reason.code() : reason.releasedText());
+  }
+
   public long value() {
     return RandomSource.mix(hash);
   }

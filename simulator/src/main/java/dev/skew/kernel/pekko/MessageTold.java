@@ -1,5 +1,6 @@
 package dev.skew.kernel.pekko;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 
@@ -13,6 +14,6 @@ record MessageTold(String target, String what) implements TraceEvent {
 
   @Override
   public void describe(TraceFields fields) {
-    fields.put("target", target).put("what", what);
+    fields.put("target", target).putReason("what", Reason.verbatim(what));
   }
 }

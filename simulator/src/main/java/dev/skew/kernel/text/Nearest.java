@@ -17,8 +17,14 @@ public final class Nearest {
     if (nearest.isPresent()) {
       return "; did you mean " + nearest.get() + "?";
     }
-    boolean few = known.size() <= FEW && !known.isEmpty();
-    return few ? "; known are " + String.join(", ", known.stream().distinct().toList()) : "";
+    return listing(known).map(words -> "; known are " + words).orElse("");
+  }
+
+  /** The known words, separated by commas, if they are few enough to show. */
+  public static Optional<String> listing(Collection<String> known) {
+    return known.size() <= FEW && !known.isEmpty()
+        ? Optional.of(String.join(", ", known.stream().distinct().toList()))
+        : Optional.empty();
   }
 
   /** The word with the smallest edit distance, if that is no more than a slip of the fingers. */

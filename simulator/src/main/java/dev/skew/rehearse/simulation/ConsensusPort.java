@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.ConsensusTargets;
 import dev.skew.world.fault.RaftAct;
 import dev.skew.world.node.AdminRequest;
@@ -33,11 +34,11 @@ final class ConsensusPort implements ConsensusTargets {
   }
 
   @Override
-  public Optional<String> refusal(RaftAct act, List<NodeId> nodes) {
+  public Optional<Reason> refusal(RaftAct act, List<NodeId> nodes) {
     List<NodeId> claimants = claimants();
     if (isThroughTheLeader(act)) {
       return claimants.isEmpty()
-          ? Optional.of("no leader endpoint given at " + endpoints())
+          ? Optional.of(Reason.verbatim("no leader endpoint given at " + endpoints()))
           : Optional.empty();
     }
     if (!(act instanceof RaftAct.StepDown)) {
@@ -46,7 +47,7 @@ final class ConsensusPort implements ConsensusTargets {
     return nodes.stream()
         .filter(node -> !claimants.contains(node))
         .findFirst()
-        .map(node -> node + " does not believe that it leads");
+        .map(node -> OperatorReply.NOT_A_CLAIMANT.with(node));
   }
 
   /** As Go prints a slice of them. */
@@ -82,7 +83,8 @@ final class ConsensusPort implements ConsensusTargets {
     console.ask(
         members.leader().orElseThrow(),
         id -> new AdminRequest.ChangeMember(id, new MembershipChange(kind, node)),
-        "Member " + node + (isRemoved ? " removed from cluster" : " added to cluster"),
+        Reason.verbatim(
+            "Member " + node + (isRemoved ? " removed from cluster" : " added to cluster")),
         (done, text) -> {
           if (done && isRemoved) {
             cluster.left(node);
@@ -97,7 +99,7 @@ final class ConsensusPort implements ConsensusTargets {
     console.ask(
         leader,
         id -> new AdminRequest.MoveLeader(id, to),
-        "Leadership transferred from " + leader + " to " + to,
+        Reason.verbatim("Leadership transferred from " + leader + " to " + to),
         answer);
   }
 }

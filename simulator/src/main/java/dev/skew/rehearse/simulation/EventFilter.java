@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import java.util.HashMap;
@@ -46,6 +47,12 @@ record EventFilter(String kind, Map<String, String> where) implements Predicate<
     @Override
     public TraceFields put(String name, boolean value) {
       return put(name, Boolean.toString(value));
+    }
+
+    /** A scenario that quotes the released wording keeps matching after a message is reworded. */
+    @Override
+    public TraceFields putReason(String name, Reason reason) {
+      return put(name, reason.text()).put(name, reason.releasedText());
     }
   }
 }

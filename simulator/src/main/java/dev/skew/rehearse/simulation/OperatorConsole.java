@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.fault.ConsensusTargets.Answer;
 import dev.skew.world.kv.ClientResponse;
@@ -26,8 +27,9 @@ final class OperatorConsole implements Endpoint {
   /** {@code --command-timeout} of etcdctl. */
   private static final long COMMAND_TIMEOUT_NANOS = 5 * SimTime.SECOND;
 
-  private static final String DEADLINE = "context deadline exceeded";
-  private static final String CLOSING = "rpc error: code = Unavailable desc = transport is closing";
+  private static final Reason DEADLINE = Reason.verbatim("context deadline exceeded");
+  private static final Reason CLOSING =
+      Reason.verbatim("rpc error: code = Unavailable desc = transport is closing");
 
   /** Loopback, with gRPC on both sides. */
   private static final LinkProfile LOOPBACK = LinkProfile.constant(Duration.ofNanos(100_000));
@@ -39,7 +41,7 @@ final class OperatorConsole implements Endpoint {
   private long requests;
 
   /** A command whose end is awaited. */
-  private record Waiting(NodeId member, String success, long timer, Answer answer) {}
+  private record Waiting(NodeId member, Reason success, long timer, Answer answer) {}
 
   OperatorConsole(Cluster cluster) {
     this.cluster = cluster;
@@ -52,7 +54,7 @@ final class OperatorConsole implements Endpoint {
    * @param success what the tool prints when the member did it
    */
   void ask(
-      NodeId member, LongFunction<? extends WireMessage> request, String success, Answer answer) {
+      NodeId member, LongFunction<? extends WireMessage> request, Reason success, Answer answer) {
     attach(member);
     long id = ++requests;
     long due = cluster.queue().nowNanos() + COMMAND_TIMEOUT_NANOS;
@@ -73,7 +75,7 @@ final class OperatorConsole implements Endpoint {
   @Override
   public void onMessage(NodeId from, Channel channel, WireMessage message) {
     if (message instanceof ClientResponse response) {
-      end(response.id(), response.outcome() == Outcome.OK, response.error());
+      end(response.id(), response.outcome() == Outcome.OK, response.reason());
     }
   }
 
@@ -88,7 +90,7 @@ final class OperatorConsole implements Endpoint {
     asked.forEach(id -> end(id, false, CLOSING));
   }
 
-  private void end(long id, boolean done, String error) {
+  private void end(long id, boolean done, Reason error) {
     Waiting ended = waiting.remove(id);
     if (ended != null) {
       cluster.queue().cancel(ended.timer());

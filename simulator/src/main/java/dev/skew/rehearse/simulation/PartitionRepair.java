@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.fault.ConsensusTargets.Answer;
 import dev.skew.world.fault.RaftAct;
@@ -28,7 +29,7 @@ final class PartitionRepair {
   /** From the start of one added member to the addition of the next. */
   private static final long ADD_NANOS = SimTime.SECOND;
 
-  private static final String NO_LEADER = "etcdserver: no leader";
+  private static final Reason NO_LEADER = Reason.verbatim("etcdserver: no leader");
 
   /** etcd's own words ({@code ErrNotEnoughStartedMembers}). */
   private static final String NOT_ENOUGH =
@@ -45,7 +46,7 @@ final class PartitionRepair {
     this.console = console;
   }
 
-  Optional<String> refusal(RaftAct act, List<NodeId> nodes) {
+  Optional<Reason> refusal(RaftAct act, List<NodeId> nodes) {
     if (act instanceof RaftAct.Promote promote) {
       return refusePromotion(nodes, promote.force());
     }
@@ -56,7 +57,7 @@ final class PartitionRepair {
     // What a member held is gone when it rejoins: not a leader's, as long as another leads too.
     List<NodeId> rivals = act instanceof RaftAct.Rejoin ? leadersWithout(List.of()) : leaders;
     if (rivals.size() > 1) {
-      return Optional.of(names(rivals) + " lead at once: promote one partition first");
+      return Optional.of(OperatorReply.SEVERAL_LEADERS.with(names(rivals)));
     }
     if (act instanceof RaftAct.ReplayWal) {
       return replayOf(nodes.get(0), leaders.get(0)).refusal();
@@ -64,10 +65,10 @@ final class PartitionRepair {
     return Optional.empty();
   }
 
-  private Optional<String> refusePromotion(List<NodeId> nodes, boolean isForced) {
+  private Optional<Reason> refusePromotion(List<NodeId> nodes, boolean isForced) {
     for (NodeId node : nodes) {
       if (!group.isUp(node)) {
-        return Optional.of(node + " is down: connect: connection refused");
+        return Optional.of(OperatorReply.MEMBER_DOWN.with(node));
       }
     }
     if (isForced) {
@@ -77,9 +78,8 @@ final class PartitionRepair {
     long voters = configuration.voters().stream().filter(nodes::contains).count();
     if (voters < configuration.quorum()) {
       return Optional.of(
-          "%s: %d of %d, %d are a quorum; --force starts them as a new cluster"
-              .formatted(
-                  NOT_ENOUGH, voters, configuration.voters().size(), configuration.quorum()));
+          OperatorReply.PARTITION_WITHOUT_QUORUM.with(
+              NOT_ENOUGH, voters, configuration.voters().size(), configuration.quorum()));
     }
     if (nodes.stream().noneMatch(group::isLeader)) {
       return Optional.of(NO_LEADER);
@@ -91,7 +91,7 @@ final class PartitionRepair {
    * Who leads more members than these, if somebody does. A cluster that was begun by force counts a
    * quorum of its own few; to stop the quorum that all began with would lose what it acknowledged.
    */
-  private Optional<String> largerCluster(List<NodeId> nodes, long voters) {
+  private Optional<Reason> largerCluster(List<NodeId> nodes, long voters) {
     for (NodeId leader : leadersWithout(nodes)) {
       Configuration others = group.state(leader).configuration();
       long up =
@@ -99,9 +99,7 @@ final class PartitionRepair {
               .filter(node -> !nodes.contains(node) && group.isUp(node))
               .count();
       if (up >= others.quorum() && up > voters) {
-        return Optional.of(
-            "%s leads %d of %d without them; --force starts them as a new cluster"
-                .formatted(leader, up, others.voters().size()));
+        return Optional.of(OperatorReply.LARGER_PARTITION.with(leader, up, others.voters().size()));
       }
     }
     return Optional.empty();
@@ -128,12 +126,11 @@ final class PartitionRepair {
     NodeId leader = nodes.stream().filter(group::isLeader).findFirst().orElseThrow();
     answer.onAnswer(
         true,
-        "%s leads %d of %d%s"
-            .formatted(
-                leader,
-                nodes.size(),
-                group.members().size(),
-                others.isEmpty() ? "" : ", stopped " + names(others)));
+        OperatorReply.PARTITION_PROMOTED.with(
+            leader,
+            nodes.size(),
+            group.members().size(),
+            others.isEmpty() ? Reason.NONE : OperatorReply.MEMBERS_STOPPED.with(names(others))));
   }
 
   private void startNewCluster(List<NodeId> nodes, Answer answer) {
@@ -147,12 +144,11 @@ final class PartitionRepair {
     long discarded = found.lastIndex() - fresh.lastIndex();
     answer.onAnswer(
         true,
-        "%s start as a new cluster from %s's data up to entry %d%s"
-            .formatted(
-                names(nodes),
-                source,
-                fresh.hardState().commit(),
-                discarded == 0 ? "" : ", discarded " + discarded + " behind it"));
+        OperatorReply.NEW_CLUSTER.with(
+            names(nodes),
+            source,
+            fresh.hardState().commit(),
+            discarded == 0 ? Reason.NONE : OperatorReply.ENTRIES_DISCARDED.with(discarded)));
   }
 
   private void rejoin(List<NodeId> nodes, Answer answer) {
@@ -170,7 +166,7 @@ final class PartitionRepair {
         new ArrayDeque<>(strangers),
         (done, text) ->
             answer.onAnswer(
-                done, done ? names(nodes) + " added with the data of " + leader : text));
+                done, done ? OperatorReply.MEMBERS_REJOINED.with(names(nodes), leader) : text));
   }
 
   /**
@@ -179,7 +175,7 @@ final class PartitionRepair {
    */
   private void add(NodeId leader, ArrayDeque<NodeId> strangers, Answer answer) {
     if (strangers.isEmpty()) {
-      answer.onAnswer(true, "");
+      answer.onAnswer(true, Reason.NONE);
       return;
     }
     NodeId node = strangers.removeFirst();
@@ -187,7 +183,7 @@ final class PartitionRepair {
     console.ask(
         leader,
         id -> new AdminRequest.ChangeMember(id, change),
-        "",
+        Reason.NONE,
         (isMember, error) -> {
           if (isMember) {
             startWithDataOf(leader, List.of(node));

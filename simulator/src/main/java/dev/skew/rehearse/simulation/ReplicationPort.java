@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.ReplicaTargets;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.network.Channel;
@@ -40,11 +41,12 @@ final class ReplicationPort implements ReplicaTargets {
   }
 
   @Override
-  public Optional<String> refusal(ReplicationFault fault, NodeId id) {
+  public Optional<Reason> refusal(ReplicationFault fault, NodeId id) {
     MysqlNode node = servers.node(id);
     if (node == null) {
       return Optional.of(
-          "ERROR 2003 (HY000): Can't connect to MySQL server on '" + id.name() + "' (111)");
+          Reason.verbatim(
+              "ERROR 2003 (HY000): Can't connect to MySQL server on '" + id.name() + "' (111)"));
     }
     if (fault instanceof ReplicationFault.Promote promote) {
       return refusePromotion(node, promote.force());
@@ -59,72 +61,71 @@ final class ReplicationPort implements ReplicaTargets {
       return Optional.empty();
     }
     return Optional.of(
-        "ERROR 1200 (HY000): "
-            + id.name()
-            + " is not configured as replica; fix with CHANGE REPLICATION SOURCE TO");
+        Reason.verbatim(
+            "ERROR 1200 (HY000): "
+                + id.name()
+                + " is not configured as replica; fix with CHANGE REPLICATION SOURCE TO"));
   }
 
-  private Optional<String> refusePromotion(MysqlNode node, boolean isForced) {
+  private Optional<Reason> refusePromotion(MysqlNode node, boolean isForced) {
     NodeId source = node.source().orElse(null);
     if (source == null) {
       return Optional.of(whyNoReplica(node));
     }
     if (node.isRebuilding()) {
-      return Optional.of(node.self().name() + " is being rebuilt; wait until the copy is there");
+      return Optional.of(OperatorReply.REPLICA_REBUILDING.with(node.self().name()));
     }
     if (isForced) {
       return refuseForcing(node);
     }
     if (!source.equals(servers.primary())) {
       return Optional.of(
-          "%s replicates from %s, not from the PRIMARY %s; let it follow that first"
-              .formatted(node.self().name(), source.name(), servers.primary().name()));
+          OperatorReply.INDIRECT_REPLICA.with(
+              node.self().name(), source.name(), servers.primary().name()));
     }
     if (!isReachable(node.self(), source)) {
-      return Optional.of(
-          "the PRIMARY "
-              + source.name()
-              + " is not available; a switchover needs it, --force does without it");
+      return Optional.of(OperatorReply.SWITCHOVER_NEEDS_PRIMARY.with(source.name()));
     }
     Stream<NodeId> cutOff =
         servers.replicas().stream()
             .filter(each -> !each.equals(node.self()) && !isReachable(node.self(), each));
     return Stream.concat(servers.missing().stream(), cutOff)
-        .map(each -> each.name() + " is unreachable; a switchover needs every replica")
+        .map(each -> OperatorReply.SWITCHOVER_NEEDS_REPLICA.with(each.name()))
         .findFirst()
         .or(this::standstill);
   }
 
-  private String whyNoReplica(MysqlNode node) {
+  private Reason whyNoReplica(MysqlNode node) {
     String name = node.self().name();
     NodeId primary = servers.primary();
     if (node.self().equals(primary)) {
-      return name + " is already the current PRIMARY";
+      return OperatorReply.ALREADY_PRIMARY.with(name);
     }
     return node.isMember()
-        ? "%s replicates from nobody; let it follow %s first".formatted(name, primary.name())
-        : name + " is not part of this replicaset; add it first";
+        ? OperatorReply.NO_SOURCE.with(name, primary.name())
+        : OperatorReply.NOT_IN_REPLICASET.with(name);
   }
 
   /** It must execute what it has received, and the Shell starts no applier. */
-  private Optional<String> refuseForcing(MysqlNode node) {
+  private Optional<Reason> refuseForcing(MysqlNode node) {
     ReplicaStatus status = node.status(cluster.queue().nowNanos());
     if (status.sqlRunning()) {
       return Optional.empty();
     }
     String name = node.self().name();
     return Optional.of(
-        status.lastSqlError().code() == 0
-            ? "Replication applier is OFF at instance " + name
-            : "Replication applier error at " + name + ": " + status.lastSqlError().text());
+        Reason.verbatim(
+            status.lastSqlError().code() == 0
+                ? "Replication applier is OFF at instance " + name
+                : "Replication applier error at " + name + ": " + status.lastSqlError().text()));
   }
 
   /** A switchover synchronizes all replicas, so that each of them has to replicate. */
-  private Optional<String> standstill() {
+  private Optional<Reason> standstill() {
     return servers.replicas().stream().flatMap(each -> standstill(each).stream()).findFirst();
   }
 
-  private Optional<String> standstill(NodeId replica) {
+  private Optional<Reason> standstill(NodeId replica) {
     MysqlNode node = servers.node(replica);
     ReplicaStatus status = node == null ? null : node.status(cluster.queue().nowNanos());
     if (status == null
@@ -132,57 +133,55 @@ final class ReplicationPort implements ReplicaTargets {
       return Optional.empty();
     }
     return Optional.of(
-        replica.name()
-            + " does not replicate: Replica_IO_Running: "
-            + status.ioRunning().label()
-            + ", Replica_SQL_Running: "
-            + (status.sqlRunning() ? "Yes" : "No"));
+        OperatorReply.NOT_REPLICATING.with(
+            replica.name(), status.ioRunning().label(), status.sqlRunning() ? "Yes" : "No"));
   }
 
-  private Optional<String> refuseFollowing(MysqlNode node, ReplicationFault.Follow follow) {
+  private Optional<Reason> refuseFollowing(MysqlNode node, ReplicationFault.Follow follow) {
     NodeId source = named(follow.source());
     MysqlNode of = source == null ? null : servers.node(source);
     if (of == null) {
       return Optional.of(
-          "ERROR 2003 (HY000): Can't connect to MySQL server on '" + follow.source() + "' (111)");
+          Reason.verbatim(
+              "ERROR 2003 (HY000): Can't connect to MySQL server on '"
+                  + follow.source()
+                  + "' (111)"));
     }
     if (of == node) {
-      return Optional.of("a server cannot be its own source");
+      return Optional.of(OperatorReply.OWN_SOURCE.with());
     }
     long errant = node.executed().countOutside(of.executed());
     boolean isAhead = errant > 0 && of.source().isEmpty();
-    String copy = node.source().isPresent() ? "rebuild it" : "add it with --recovery clone";
+    Reason copy =
+        node.source().isPresent()
+            ? OperatorReply.ADVISE_REBUILD.with()
+            : OperatorReply.ADVISE_CLONE.with();
     return isAhead && !follow.force()
         ? Optional.of(
-            "%s has %d errant transactions that %s has not; %s, or --force"
-                .formatted(node.self().name(), errant, follow.source(), copy))
+            OperatorReply.ERRANT_ON_FOLLOW.with(node.self().name(), errant, follow.source(), copy))
         : Optional.empty();
   }
 
-  private Optional<String> refuseAdding(MysqlNode node, ReplicationFault.Recovery recovery) {
+  private Optional<Reason> refuseAdding(MysqlNode node, ReplicationFault.Recovery recovery) {
     String name = node.self().name();
     NodeId primary = servers.primary();
     MysqlNode source = servers.node(primary);
     if (node.source().isPresent() || node.self().equals(primary)) {
-      return Optional.of(name + " is already part of this replicaset");
+      return Optional.of(OperatorReply.ALREADY_IN_REPLICASET.with(name));
     }
     if (source == null || !isReachable(node.self(), primary)) {
-      return Optional.of("the PRIMARY " + primary.name() + " is not available");
+      return Optional.of(OperatorReply.PRIMARY_UNAVAILABLE.with(primary.name()));
     }
     if (recovery == ReplicationFault.Recovery.CLONE) {
       return Optional.empty();
     }
     long errant = node.executed().countOutside(source.executed());
     if (errant > 0) {
-      return Optional.of(
-          "%s has %d errant transactions that %s has not; add it with --recovery clone"
-              .formatted(name, errant, primary.name()));
+      return Optional.of(OperatorReply.ERRANT_ON_ADD.with(name, errant, primary.name()));
     }
     return recovery == ReplicationFault.Recovery.AUTO || hasAllThat(node, source)
         ? Optional.empty()
-        : Optional.of(
-            "%s lacks transactions that %s has purged; add it with --recovery clone"
-                .formatted(name, primary.name()));
+        : Optional.of(OperatorReply.TRANSACTIONS_PURGED.with(name, primary.name()));
   }
 
   /** Whether the source's log still has everything that the server lacks. */

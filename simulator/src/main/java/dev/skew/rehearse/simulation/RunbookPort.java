@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.fault.RunbookAct;
 import dev.skew.world.fault.RunbookAct.Front;
@@ -28,7 +29,7 @@ final class RunbookPort implements RunbookTargets {
   }
 
   @Override
-  public Optional<String> refusal(RunbookAct act) {
+  public Optional<Reason> refusal(RunbookAct act) {
     if (act instanceof RunbookAct.Merge merge) {
       return refuseMerge(merge);
     }
@@ -36,36 +37,37 @@ final class RunbookPort implements RunbookTargets {
       boolean isFrozen =
           targets(freeze.of()).stream()
               .allMatch(target -> gate().frozen(target).equals(Optional.of(freeze.scope())));
-      return refuse(freeze.of(), isFrozen, "are frozen already");
+      return refuse(freeze.of(), isFrozen, OperatorReply.WRITES_ALREADY_FROZEN);
     }
     RunbookAct.ResumeWrites resume = (RunbookAct.ResumeWrites) act;
     boolean isOpen =
         targets(resume.of()).stream().allMatch(target -> gate().frozen(target).isEmpty());
-    return refuse(resume.of(), isOpen, "are not frozen");
+    return refuse(resume.of(), isOpen, OperatorReply.WRITES_NOT_FROZEN);
   }
 
-  private Optional<String> refuse(Front front, boolean isSo, String how) {
+  private Optional<Reason> refuse(Front front, boolean isSo, OperatorReply how) {
     if (targets(front).isEmpty()) {
-      return Optional.of("there are no nodes of role " + front.role());
+      return Optional.of(OperatorReply.NO_NODES_OF_ROLE.with(front.role()));
     }
-    String whose = front == Front.ALL ? "" : " of the " + front.label();
-    return isSo ? Optional.of("writes" + whose + " " + how) : Optional.empty();
+    Reason whose =
+        front == Front.ALL ? Reason.NONE : OperatorReply.WRITE_TARGET.with(front.label());
+    return isSo ? Optional.of(how.with(whose)) : Optional.empty();
   }
 
-  private Optional<String> refuseMerge(RunbookAct.Merge merge) {
+  private Optional<Reason> refuseMerge(RunbookAct.Merge merge) {
     StoreObservation store = cluster.store();
     if (store == null) {
-      return Optional.of("there are no nodes of role " + STORE_ROLE);
+      return Optional.of(OperatorReply.NO_NODES_OF_ROLE.with(STORE_ROLE));
     }
     if (policy(merge.keep()).isEmpty() && writer(merge.keep()).isEmpty()) {
-      return Optional.of("--keep " + merge.keep() + " is no policy and no node of the store");
+      return Optional.of(OperatorReply.UNKNOWN_MERGE_POLICY.with(merge.keep()));
     }
     for (KeyspaceSettings keyspace : store.keyspaces()) {
       if (keyspace.name().equals(merge.keyspace())
           && keyspace.versioning() != Versioning.VECTOR_CLOCK) {
         return Optional.of(
-            "keyspace %s has %s: it keeps one version of a key"
-                .formatted(keyspace.name(), keyspace.versioning().label()));
+            OperatorReply.KEYSPACE_WITHOUT_SIBLINGS.with(
+                keyspace.name(), keyspace.versioning().label()));
       }
     }
     boolean isOpen =
@@ -78,7 +80,10 @@ final class RunbookPort implements RunbookTargets {
     String of = merge.key().isEmpty() ? merge.keyspace() : merge.key();
     return isOpen
         ? Optional.empty()
-        : Optional.of("no conflict" + (of.isEmpty() ? "" : " of " + of) + " is open");
+        : Optional.of(
+            of.isEmpty()
+                ? OperatorReply.NO_CONFLICTS.with()
+                : OperatorReply.NO_MATCHING_CONFLICT.with(of));
   }
 
   private static Stream<OpenConflict> open(StoreObservation store) {

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.ConsensusTargets;
 import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.fault.StoreTargets;
@@ -19,16 +20,19 @@ final class StorePort implements StoreTargets {
   }
 
   @Override
-  public Optional<String> refusal(QuarantineAct act, NodeId node) {
+  public Optional<Reason> refusal(QuarantineAct act, NodeId node) {
     return member(node).isPresent()
         ? Optional.empty()
-        : Optional.of("no other store is up that could be asked");
+        : Optional.of(OperatorReply.NO_STORE_UP.with());
   }
 
   @Override
   public void carryOut(QuarantineAct act, NodeId node, ConsensusTargets.Answer answer) {
     NodeId member = member(node).orElseThrow();
-    String done = node + (act.isLift() ? " is out of quarantine" : " is in quarantine");
+    Reason done =
+        act.isLift()
+            ? OperatorReply.QUARANTINE_LIFTED.with(node)
+            : OperatorReply.QUARANTINE_STARTED.with(node);
     console.ask(
         member,
         id -> new AdminRequest.Quarantine(id, node, act.isLift(), act.isForced()),

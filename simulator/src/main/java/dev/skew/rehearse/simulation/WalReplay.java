@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.ConsensusTargets.Answer;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Operation;
@@ -63,9 +64,9 @@ final class WalReplay {
   }
 
   /** Why there is nothing to do; empty when there is. */
-  Optional<String> refusal() {
+  Optional<Reason> refusal() {
     return contradicted.isEmpty()
-        ? Optional.of("nothing to replay: the log of " + leader + " has all that " + node + " has")
+        ? Optional.of(OperatorReply.NOTHING_TO_REPLAY.with(leader, node))
         : Optional.empty();
   }
 
@@ -105,9 +106,8 @@ final class WalReplay {
     }
     answer.onAnswer(
         true,
-        ("%d entries of %s contradict the log of %s: %d proposed again, %d of keys changed since,"
-                + " %d that no compare can guard")
-            .formatted(contradicted.size(), node, leader, proposed, skipped, unfit));
+        OperatorReply.WAL_REPLAYED.with(
+            contradicted.size(), node, leader, proposed, skipped, unfit));
   }
 
   /** The write with what must still be there, or null when it is not to be made. */
@@ -139,7 +139,7 @@ final class WalReplay {
     console.ask(
         leader,
         id -> new ClientRequest(id, write, "", write.value().length()),
-        "",
+        Reason.NONE,
         (done, text) -> {
           if (done) {
             proposed++;

@@ -1,6 +1,7 @@
 package dev.skew.world.fault;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
@@ -58,10 +59,11 @@ final class Choices {
     if (command.fault() instanceof NodeFault.Lie lie) {
       return lie.isOfMembers()
           ? ofGroup(command.nodes(), Choices::refusalOfVoter)
-          : ofStores(command.nodes(), "can lie");
+          : only(stores(Refusal.NO_STORES_TO_LIE), command.nodes(), Refusal.CANNOT_LIE);
     }
     if (command.fault() instanceof QuarantineAct) {
-      return ofStores(command.nodes(), "can be in quarantine");
+      return only(
+          stores(Refusal.NO_STORES_TO_QUARANTINE), command.nodes(), Refusal.CANNOT_QUARANTINE);
     }
     return command.fault() instanceof ReplicationFault
         ? servers(command.nodes())
@@ -81,11 +83,10 @@ final class Choices {
   private List<NodeId> servers(NodeSelector selector) {
     List<Member> servers = withRole(ReplicaTargets.ROLE);
     if (servers.isEmpty()) {
-      throw new SelectionRefusedException(
-          "there are no MySQL servers, the topology has no nodes of role " + ReplicaTargets.ROLE);
+      throw new SelectionRefusedException(Refusal.NO_MYSQL.with(ReplicaTargets.ROLE));
     }
     if (selector.amount() instanceof NodeSelector.Named) {
-      return only(servers, selector, "MySQL servers replicate");
+      return only(servers, selector, Refusal.CANNOT_REPLICATE);
     }
     List<NodeId> replicating = replicas.get();
     List<Member> candidates =
@@ -99,7 +100,7 @@ final class Choices {
     if (act instanceof RaftAct.StepDown && selector.equals(NodeSelector.ALL)) {
       List<NodeId> leaders = claimants.get();
       if (leaders.isEmpty()) {
-        throw new SelectionRefusedException("no member believes that it leads");
+        throw new SelectionRefusedException(Refusal.NO_CLAIMANT.with());
       }
       return leaders;
     }
@@ -111,7 +112,7 @@ final class Choices {
    *
    * @param refusal why somebody else cannot be meant
    */
-  private List<NodeId> ofGroup(NodeSelector selector, Function<Member, String> refusal) {
+  private List<NodeId> ofGroup(NodeSelector selector, Function<Member, Reason> refusal) {
     List<Member> group = requireGroup();
     boolean named = selector.amount() instanceof NodeSelector.Named;
     List<NodeId> nodes = selector.choose(named ? members : group, leader.get(), random);
@@ -126,51 +127,38 @@ final class Choices {
   private List<Member> requireGroup() {
     List<Member> group = withRole(ConsensusTargets.ROLE);
     if (group.isEmpty()) {
-      throw new SelectionRefusedException(
-          "there is no consensus group, the topology has no nodes of role "
-              + ConsensusTargets.ROLE);
+      throw new SelectionRefusedException(Refusal.NO_CONSENSUS_GROUP.with(ConsensusTargets.ROLE));
     }
     return group;
   }
 
-  private static String refusalOfVoter(Member stranger) {
-    return stranger.id()
-        + " is a "
-        + stranger.role()
-        + ", only members of the consensus group can lie about votes";
-  }
-
-  /** Of the stores those that are meant; nobody else is. */
-  private List<NodeId> ofStores(NodeSelector selector, String purpose) {
-    List<Member> stores = stores("alone " + purpose);
-    return only(stores, selector, "stores " + purpose);
+  private static Reason refusalOfVoter(Member stranger) {
+    return Refusal.NOT_A_VOTER.with(stranger.id(), stranger.role());
   }
 
   /** Of these members those that are meant; whoever else is named is refused. */
-  private List<NodeId> only(List<Member> able, NodeSelector selector, String purpose) {
+  private List<NodeId> only(List<Member> able, NodeSelector selector, Refusal refusal) {
     boolean named = selector.amount() instanceof NodeSelector.Named;
     List<NodeId> nodes = selector.choose(named ? members : able, leader.get(), random);
     for (Member member : members) {
       if (nodes.contains(member.id()) && !able.contains(member)) {
-        throw new SelectionRefusedException(
-            member.id() + " is a " + member.role() + ", only " + purpose);
+        throw new SelectionRefusedException(refusal.with(member.id(), member.role()));
       }
     }
     return nodes;
   }
 
-  private List<Member> stores(String purpose) {
+  private List<Member> stores(Refusal ifNone) {
     List<Member> stores = withRole(DeployTargets.ROLE);
     if (stores.isEmpty()) {
-      throw new SelectionRefusedException(
-          "there are no nodes of role " + DeployTargets.ROLE + ", which " + purpose);
+      throw new SelectionRefusedException(ifNone.with(DeployTargets.ROLE));
     }
     return stores;
   }
 
   /** Of the stores that are meant all, or as many as a mixed deploy changes. */
   private List<NodeId> deployed(DeployFault deploy, NodeSelector selector) {
-    List<Member> stores = stores("deploys are for");
+    List<Member> stores = stores(Refusal.NO_STORES_TO_DEPLOY);
     List<NodeId> meant = selector.choose(stores, leader.get(), random);
     if (deploy.aim() != DeployFault.Whole.MIXED) {
       return meant;

@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public interface ConsensusTargets {
         }
 
         @Override
-        public Optional<String> refusal(RaftAct act, List<NodeId> nodes) {
+        public Optional<Reason> refusal(RaftAct act, List<NodeId> nodes) {
           return Optional.empty();
         }
 
@@ -31,7 +32,7 @@ public interface ConsensusTargets {
   List<NodeId> claimants();
 
   /** Why the tool with which one would do it does not even try; empty when it does. */
-  Optional<String> refusal(RaftAct act, List<NodeId> nodes);
+  Optional<Reason> refusal(RaftAct act, List<NodeId> nodes);
 
   /**
    * Begins an act.
@@ -50,6 +51,6 @@ public interface ConsensusTargets {
      * @param done whether it did what it was told
      * @param text in its own words
      */
-    void onAnswer(boolean done, String text);
+    void onAnswer(boolean done, Reason text);
   }
 }

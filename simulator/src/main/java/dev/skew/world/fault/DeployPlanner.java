@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.DeployFault.To;
 import dev.skew.world.fault.DeployFault.Whole;
 import dev.skew.world.topology.NodeId;
@@ -20,8 +21,8 @@ record DeployPlanner(FaultTargets targets, DeployHistory history) {
    *
    * @param restarting what the deploy whose place it takes is restarting
    */
-  Optional<String> refusal(DeployFault fault, List<NodeId> nodes, List<NodeId> restarting) {
-    Optional<String> impossible = noRelease(fault).or(() -> noMix(fault, nodes, targets.members()));
+  Optional<Reason> refusal(DeployFault fault, List<NodeId> nodes, List<NodeId> restarting) {
+    Optional<Reason> impossible = noRelease(fault).or(() -> noMix(fault, nodes, targets.members()));
     if (impossible.isPresent()) {
       return impossible;
     }
@@ -30,19 +31,21 @@ record DeployPlanner(FaultTargets targets, DeployHistory history) {
     if (!isChange) {
       return Optional.of(
           fault.aim() instanceof To to
-              ? "they have " + to.version() + " already"
-              : "there is nothing to roll back to");
+              ? Refusal.ALREADY_DEPLOYED.with(to.version())
+              : Refusal.NO_ROLLBACK.with());
     }
     return fault.force() ? Optional.empty() : sickness(targets, restarting);
   }
 
-  private Optional<String> noRelease(DeployFault fault) {
+  private Optional<Reason> noRelease(DeployFault fault) {
     Releases releases = targets.deploys().releases();
     if (fault.aim() == Whole.MIXED && next().isEmpty()) {
       return newestInstalled()
-          .map(newest -> "there is no release after " + newest + ", only " + releases.names());
+          .map(newest -> Refusal.NO_NEXT_RELEASE.with(newest, releases.names()));
     }
-    return fault.aim() instanceof To to ? releases.refusal(to.version()) : Optional.empty();
+    return fault.aim() instanceof To to && releases.refusal(to.version()).isPresent()
+        ? Optional.of(Refusal.UNKNOWN_RELEASE.with(to.version(), releases.names()))
+        : Optional.empty();
   }
 
   /**
@@ -50,7 +53,7 @@ record DeployPlanner(FaultTargets targets, DeployHistory history) {
    *
    * @param fresh the nodes that would get the new version
    */
-  static Optional<String> noMix(
+  static Optional<Reason> noMix(
       DeployFault fault, List<NodeId> fresh, List<FaultTargets.Member> members) {
     int all = (int) stores(members).count();
     if (fault.aim() != Whole.MIXED || fresh.size() < all) {
@@ -58,16 +61,15 @@ record DeployPlanner(FaultTargets targets, DeployHistory history) {
     }
     return Optional.of(
         all < 2
-            ? "a mix needs two stores, there is one"
-            : "a ratio of %s leaves none of %d stores with its version; 1:%d leaves one"
-                .formatted(fault.ratio(), all, all - 1));
+            ? Refusal.MIX_NEEDS_TWO.with()
+            : Refusal.MIX_LEAVES_NONE.with(fault.ratio(), all, all - 1));
   }
 
   /** Which node is down, if one is, other than these. */
-  static Optional<String> sickness(FaultTargets targets, List<NodeId> restarting) {
+  static Optional<Reason> sickness(FaultTargets targets, List<NodeId> restarting) {
     return stores(targets)
         .filter(store -> !targets.isUp(store) && !restarting.contains(store))
-        .map(store -> store + " is down; --force deploys nevertheless")
+        .map(store -> Refusal.DEPLOY_NODE_DOWN.with(store))
         .findFirst();
   }
 

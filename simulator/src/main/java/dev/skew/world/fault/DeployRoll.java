@@ -1,6 +1,7 @@
 package dev.skew.world.fault;
 
 import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.DeployPlan;
@@ -44,7 +45,7 @@ final class DeployRoll {
     void finished();
 
     /** It has given up with some nodes done and others not. */
-    void stopped(String reason);
+    void stopped(Reason reason);
   }
 
   DeployRoll(EventQueue queue, DeployPlanner planner, Injection injection, Ending ending) {
@@ -91,7 +92,7 @@ final class DeployRoll {
       ending.finished();
       return;
     }
-    Optional<String> sickness =
+    Optional<Reason> sickness =
         fault.force() ? Optional.empty() : DeployPlanner.sickness(targets, List.of());
     if (sickness.isPresent()) {
       stop(step, sickness.get());
@@ -126,12 +127,12 @@ final class DeployRoll {
     } else if (queue.nowNanos() < deadlineNanos) {
       after(POLL_NANOS, () -> await(step, deadlineNanos));
     } else {
-      stop(step + 1, missing.get() + " has not come up");
+      stop(step + 1, Refusal.DEPLOY_NODE_NOT_READY.with(missing.get()));
     }
   }
 
-  private void stop(int done, String reason) {
-    ending.stopped("stopped after step %d of %d: %s".formatted(done, plan.steps().size(), reason));
+  private void stop(int done, Reason reason) {
+    ending.stopped(Refusal.DEPLOY_STOPPED.with(done, plan.steps().size(), reason));
   }
 
   private void after(long nanos, Runnable action) {

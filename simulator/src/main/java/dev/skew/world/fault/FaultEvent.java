@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
@@ -56,7 +57,15 @@ public sealed interface FaultEvent extends TraceEvent {
   }
 
   /** A command could not be carried out. */
-  record Refused(String entry, FaultCommand command, String reason) implements FaultEvent {
+  record Refused(String entry, FaultCommand command, Reason cause) implements FaultEvent {
+
+    public Refused(String entry, FaultCommand command, String reason) {
+      this(entry, command, Reason.verbatim(reason));
+    }
+
+    public String reason() {
+      return cause.text();
+    }
 
     @Override
     public String kind() {
@@ -65,7 +74,7 @@ public sealed interface FaultEvent extends TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
-      fields.put("entry", entry).put("command", line()).put("reason", reason);
+      fields.put("entry", entry).put("command", line()).putReason("reason", cause);
     }
   }
 
@@ -74,8 +83,16 @@ public sealed interface FaultEvent extends TraceEvent {
    *
    * @param done whether it did what it was told
    */
-  record Answered(String entry, FaultCommand command, boolean done, String answer)
+  record Answered(String entry, FaultCommand command, boolean done, Reason reply)
       implements FaultEvent {
+
+    public Answered(String entry, FaultCommand command, boolean done, String answer) {
+      this(entry, command, done, Reason.verbatim(answer));
+    }
+
+    public String answer() {
+      return reply.text();
+    }
 
     @Override
     public String kind() {
@@ -84,7 +101,7 @@ public sealed interface FaultEvent extends TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
-      fields.put("entry", entry).put("command", line()).put("answer", answer);
+      fields.put("entry", entry).put("command", line()).putReason("answer", reply);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.skew.world.fault;
 
 import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.Trace;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class FaultsInForce {
   }
 
   /** Records a command that could not be carried out. */
-  void refused(String entry, FaultCommand command, String reason) {
+  void refused(String entry, FaultCommand command, Reason reason) {
     enter(Deed.Kind.REFUSED, entry, command, List.of());
     trace.record(new FaultEvent.Refused(entry, command, reason));
   }
@@ -88,21 +89,20 @@ final class FaultsInForce {
   }
 
   /** What the world would not do is said before anything has happened. */
-  private Optional<String> refusal(Injection injection) {
+  private Optional<Reason> refusal(Injection injection) {
     return targets
         .names()
         .refusal(injection.command().fault())
         .or(() -> refusalOfTargets(injection));
   }
 
-  private Optional<String> refusalOfTargets(Injection injection) {
+  private Optional<Reason> refusalOfTargets(Injection injection) {
     if (injection.command().fault() instanceof ServiceFault fault) {
       return targets.serviceMap().refusal(fault);
     }
     if (injection.command().fault() instanceof NodeFault.Disk
         && injection.nodes().stream().noneMatch(targets::keepsOnDisk)) {
-      return Optional.of(
-          injection.nodes().get(0) + " keeps nothing on disk; of services only stateful ones do");
+      return Optional.of(Refusal.NO_DISK.with(injection.nodes().get(0)));
     }
     if (injection.command().fault() instanceof DeployFault fault) {
       return deploys.refusal(fault, injection.nodes(), restartedBy(deploysOf(injection.nodes())));
@@ -297,7 +297,7 @@ final class FaultsInForce {
     }
 
     /** The tool has said how it went. */
-    private void onAnswer(boolean done, String text) {
+    private void onAnswer(boolean done, Reason text) {
       trace.record(new FaultEvent.Answered(injection.entry(), injection.command(), done, text));
     }
 
@@ -420,7 +420,7 @@ final class FaultsInForce {
     }
 
     @Override
-    public void stopped(String reason) {
+    public void stopped(Reason reason) {
       refused(injection.entry(), injection.command(), reason);
       end(injection.number());
     }

@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.world.fault.FaultScript.Step;
@@ -44,7 +45,7 @@ public final class Feasibility {
                   new Seed(0).random()))
           .ifPresent(refusals::add);
       if (step.command().fault() instanceof ServiceFault fault) {
-        services.refusal(fault).ifPresent(refusals::add);
+        services.refusal(fault).map(Reason::text).ifPresent(refusals::add);
       }
       if (step.command().fault() instanceof ReplicationFault.Follow follow) {
         refusalOfSource(follow.source(), namesOf(ReplicaTargets.ROLE, members))
@@ -86,7 +87,7 @@ public final class Feasibility {
   /** Which names commands say that nobody has; empty when all are somebody's. */
   public static List<String> refusals(FaultScript script, KnownNames names) {
     return script.steps().stream()
-        .flatMap(step -> names.refusal(step.command().fault()).stream())
+        .flatMap(step -> names.refusal(step.command().fault()).map(Reason::text).stream())
         .toList();
   }
 
@@ -104,7 +105,7 @@ public final class Feasibility {
         LinkChoice.of((NetworkFault) command.fault(), nodes, choices);
       }
       return command.fault() instanceof DeployFault deploy
-          ? DeployPlanner.noMix(deploy, nodes, choices.members())
+          ? DeployPlanner.noMix(deploy, nodes, choices.members()).map(Reason::text)
           : Optional.empty();
     } catch (SelectionRefusedException refused) {
       return Optional.of(String.valueOf(refused.getMessage()));

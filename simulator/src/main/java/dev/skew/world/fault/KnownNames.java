@@ -1,6 +1,6 @@
 package dev.skew.world.fault;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ public record KnownNames(List<String> workloads, List<String> keyspaces) {
   }
 
   /** Why a command is about nobody; empty when it is about somebody. */
-  Optional<String> refusal(Fault fault) {
+  Optional<Reason> refusal(Fault fault) {
     if (fault instanceof Fault.Workload workload) {
       return unknown("workload", workload.name(), workloads);
     }
@@ -32,9 +32,9 @@ public record KnownNames(List<String> workloads, List<String> keyspaces) {
     return Optional.empty();
   }
 
-  private static Optional<String> unknown(String what, String name, List<String> known) {
+  private static Optional<Reason> unknown(String what, String name, List<String> known) {
     return name.isEmpty() || known.isEmpty() || known.contains(name)
         ? Optional.empty()
-        : Optional.of("there is no " + what + " " + name + Nearest.hint(name, known));
+        : Optional.of(Refusal.unknown(what, name, known));
   }
 }

@@ -14,8 +14,7 @@ final class LinkChoice {
   static Links of(NetworkFault fault, List<NodeId> chosen, Choices choices) {
     List<NodeId> peers = peers(fault, chosen, choices);
     if (peers.isEmpty()) {
-      throw new SelectionRefusedException(
-          "every node is chosen, there is nobody at the other end of a link");
+      throw new SelectionRefusedException(Refusal.NO_PEERS.with());
     }
     return switch (fault.reach().direction()) {
       case BOTH -> new Links(chosen, peers, true);

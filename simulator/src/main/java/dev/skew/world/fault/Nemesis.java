@@ -76,7 +76,7 @@ public final class Nemesis {
     try {
       chosen = choices.of(first);
     } catch (SelectionRefusedException refused) {
-      inForce.refused(id, first, reasonOf(refused));
+      inForce.refused(id, first, refused.reason());
       return List.of();
     }
     runSteps(id, script, choices);
@@ -138,12 +138,8 @@ public final class Nemesis {
     try {
       inForce.begin(name, command, choices);
     } catch (SelectionRefusedException refused) {
-      inForce.refused(name, command, reasonOf(refused));
+      inForce.refused(name, command, refused.reason());
     }
-  }
-
-  private static String reasonOf(SelectionRefusedException refused) {
-    return String.valueOf(refused.getMessage());
   }
 
   /** One of an entry's beginnings. */

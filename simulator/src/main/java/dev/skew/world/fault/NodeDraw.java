@@ -1,7 +1,7 @@
 package dev.skew.world.fault;
 
 import dev.skew.kernel.RandomSource;
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.fault.NodeSelector.Count;
 import dev.skew.world.fault.NodeSelector.Group;
@@ -44,7 +44,7 @@ final class NodeDraw {
     if (selector.amount() instanceof Count count) {
       if (count.number() > pool.size()) {
         throw new SelectionRefusedException(
-            "%d nodes are wanted, there are %d%s".formatted(count.number(), pool.size(), ofWhat()));
+            Refusal.TOO_FEW_NODES.with(count.number(), pool.size(), ofWhat()));
       }
       return spread(pool, count.number());
     }
@@ -55,7 +55,7 @@ final class NodeDraw {
       case FOLLOWERS -> followers(pool, leader).stream().map(Member::id).toList();
       case MINORITY -> ofEachRole(pool, false);
       case MAJORITY -> ofEachRole(pool, true);
-      case REST -> throw new SelectionRefusedException("rest is for the other end of links only");
+      case REST -> throw new SelectionRefusedException(Refusal.REST_OUTSIDE_LINK.with());
     };
   }
 
@@ -66,7 +66,7 @@ final class NodeDraw {
       }
     }
     throw new SelectionRefusedException(
-        "there is no node " + name + Nearest.hint(name, members.stream().map(this::name).toList()));
+        Refusal.unknown("node", name, members.stream().map(this::name).toList()));
   }
 
   private String name(Member member) {
@@ -88,8 +88,8 @@ final class NodeDraw {
     if (pool.isEmpty()) {
       throw new SelectionRefusedException(
           members.isEmpty()
-              ? "there is no node here of the kind that this is for"
-              : "there are no nodes" + ofWhat());
+              ? Refusal.NO_ELIGIBLE_NODES.with()
+              : Refusal.NO_MATCHING_NODES.with(ofWhat()));
     }
     return pool;
   }
@@ -97,26 +97,28 @@ final class NodeDraw {
   private static void refuseUnknown(
       String what, @org.jspecify.annotations.Nullable String name, List<String> known) {
     if (name != null && !known.contains(name)) {
-      throw new SelectionRefusedException(
-          "there is no " + what + " " + name + Nearest.hint(name, known));
+      throw new SelectionRefusedException(Refusal.unknown(what, name, known));
     }
   }
 
-  private String ofWhat() {
-    return (selector.role() == null ? "" : " of role " + selector.role())
-        + (selector.region() == null ? "" : " in region " + selector.region());
+  private Reason ofWhat() {
+    String role = selector.role();
+    String region = selector.region();
+    return Refusal.NODE_FILTER.with(
+        role == null ? Reason.NONE : Refusal.ROLE_FILTER.with(role),
+        region == null ? Reason.NONE : Refusal.REGION_FILTER.with(region));
   }
 
   private NodeId leaderIn(List<Member> pool, Optional<NodeId> leader) {
-    NodeId id = leader.orElseThrow(() -> new SelectionRefusedException("there is no leader now"));
+    NodeId id = leader.orElseThrow(() -> new SelectionRefusedException(Refusal.NO_LEADER.with()));
     if (pool.stream().noneMatch(member -> member.id().equals(id))) {
-      throw new SelectionRefusedException("the leader " + id + " is none" + ofWhat());
+      throw new SelectionRefusedException(Refusal.LEADER_DOES_NOT_MATCH.with(id, ofWhat()));
     }
     return id;
   }
 
   private List<Member> followers(List<Member> pool, Optional<NodeId> leader) {
-    NodeId id = leader.orElseThrow(() -> new SelectionRefusedException("there is no leader now"));
+    NodeId id = leader.orElseThrow(() -> new SelectionRefusedException(Refusal.NO_LEADER.with()));
     String role =
         members.stream()
             .filter(one -> one.id().equals(id))
@@ -126,7 +128,7 @@ final class NodeDraw {
     List<Member> followers =
         pool.stream().filter(one -> one.role().equals(role) && !one.id().equals(id)).toList();
     if (followers.isEmpty()) {
-      throw new SelectionRefusedException("the leader " + id + " has no followers" + ofWhat());
+      throw new SelectionRefusedException(Refusal.NO_FOLLOWERS.with(id, ofWhat()));
     }
     return followers;
   }
@@ -139,9 +141,8 @@ final class NodeDraw {
       int number = majority ? size / 2 + 1 : (size - 1) / 2;
       if (number == 0 || number > role.getValue().size()) {
         throw new SelectionRefusedException(
-            "%d of the %d %s nodes%s cannot be taken to make a %s"
-                .formatted(
-                    number, size, role.getKey(), ofWhat(), majority ? "majority" : "minority"));
+            Refusal.CANNOT_FORM_SIDE.with(
+                number, size, role.getKey(), ofWhat(), majority ? "majority" : "minority"));
       }
       chosen.addAll(drawFrom(role.getValue(), number));
     }

@@ -131,15 +131,9 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
       boolean holds = require == Require.MINORITY ? 2 * touched < size : 2 * touched > size;
       if (touched > 0 && !holds) {
         throw new SelectionRefusedException(
-            "%d of %d %s nodes are no %s; %s would be one"
-                .formatted(
-                    touched,
-                    size,
-                    role.getKey(),
-                    require.label(),
-                    require == Require.MINORITY
-                        ? "at most " + (size - 1) / 2
-                        : "at least " + (size / 2 + 1)));
+            require == Require.MINORITY
+                ? Refusal.NOT_A_MINORITY.with(touched, size, role.getKey(), (size - 1) / 2)
+                : Refusal.NOT_A_MAJORITY.with(touched, size, role.getKey(), size / 2 + 1));
       }
     }
   }

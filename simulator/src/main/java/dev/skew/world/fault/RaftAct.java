@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.fault.FaultTargets.Member;
 import java.time.Duration;
 
@@ -17,15 +18,15 @@ public sealed interface RaftAct extends Fault {
   }
 
   /** Why it cannot be done to somebody who is no member of the group. */
-  String refusalOf(Member stranger);
+  Reason refusalOf(Member stranger);
 
   /** {@code etcdctl move-leader}, given the leader's endpoint; it is about the next leader. */
   record MoveLeader() implements RaftAct {
 
     /** What etcd says ({@code ErrBadLeaderTransferee}). */
     @Override
-    public String refusalOf(Member stranger) {
-      return "etcdserver: bad leader transferee";
+    public Reason refusalOf(Member stranger) {
+      return Reason.verbatim("etcdserver: bad leader transferee");
     }
   }
 
@@ -41,7 +42,7 @@ public sealed interface RaftAct extends Fault {
   record Promote(boolean force) implements RaftAct {
 
     @Override
-    public String refusalOf(Member stranger) {
+    public Reason refusalOf(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -53,7 +54,7 @@ public sealed interface RaftAct extends Fault {
   record Rejoin() implements RaftAct {
 
     @Override
-    public String refusalOf(Member stranger) {
+    public Reason refusalOf(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -65,13 +66,13 @@ public sealed interface RaftAct extends Fault {
   record ReplayWal() implements RaftAct {
 
     @Override
-    public String refusalOf(Member stranger) {
+    public Reason refusalOf(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
 
-  private static String noMember(Member stranger) {
-    return stranger.id() + " is a " + stranger.role() + " and no member of the consensus group";
+  private static Reason noMember(Member stranger) {
+    return Refusal.NOT_A_MEMBER.with(stranger.id(), stranger.role());
   }
 
   /**
@@ -87,7 +88,7 @@ public sealed interface RaftAct extends Fault {
     }
 
     @Override
-    public String refusalOf(Member stranger) {
+    public Reason refusalOf(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -96,8 +97,8 @@ public sealed interface RaftAct extends Fault {
   record AddMember() implements RaftAct {
 
     @Override
-    public String refusalOf(Member stranger) {
-      return stranger.id() + " is a " + stranger.role() + " and can be no member";
+    public Reason refusalOf(Member stranger) {
+      return Refusal.CANNOT_JOIN.with(stranger.id(), stranger.role());
     }
   }
 
@@ -106,8 +107,8 @@ public sealed interface RaftAct extends Fault {
 
     /** What etcd says ({@code ErrMemberNotFound}). */
     @Override
-    public String refusalOf(Member stranger) {
-      return "etcdserver: member not found";
+    public Reason refusalOf(Member stranger) {
+      return Reason.verbatim("etcdserver: member not found");
     }
   }
 }

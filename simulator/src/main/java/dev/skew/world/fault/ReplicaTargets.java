@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ public interface ReplicaTargets {
         }
 
         @Override
-        public Optional<String> refusal(ReplicationFault fault, NodeId node) {
+        public Optional<Reason> refusal(ReplicationFault fault, NodeId node) {
           return Optional.empty();
         }
 
@@ -36,7 +37,7 @@ public interface ReplicaTargets {
   List<NodeId> replicas();
 
   /** Why a server, or the tool with which one would do it, does not do it; empty when it does. */
-  Optional<String> refusal(ReplicationFault fault, NodeId node);
+  Optional<Reason> refusal(ReplicationFault fault, NodeId node);
 
   /**
    * Sets how old a transaction must be before a replica executes it.

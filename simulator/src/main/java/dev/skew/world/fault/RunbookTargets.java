@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import java.util.Optional;
 
 /** What the acts of a runbook are done to. */
@@ -12,7 +13,7 @@ public interface RunbookTargets {
   RunbookTargets NONE =
       new RunbookTargets() {
         @Override
-        public Optional<String> refusal(RunbookAct act) {
+        public Optional<Reason> refusal(RunbookAct act) {
           return Optional.empty();
         }
 
@@ -21,7 +22,7 @@ public interface RunbookTargets {
       };
 
   /** Why an act cannot be done now; empty when it can. */
-  Optional<String> refusal(RunbookAct act);
+  Optional<Reason> refusal(RunbookAct act);
 
   void carryOut(RunbookAct act);
 }

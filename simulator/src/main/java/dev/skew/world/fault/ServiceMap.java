@@ -1,6 +1,6 @@
 package dev.skew.world.fault;
 
-import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.Reason;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,17 +20,17 @@ public record ServiceMap(List<String> services, List<String> edges) {
   }
 
   /** Why a fault cannot be done to these services; empty when it can. */
-  Optional<String> refusal(ServiceFault fault) {
+  Optional<Reason> refusal(ServiceFault fault) {
     if (services.isEmpty()) {
-      return Optional.of("there are no services, the topology has no nodes of role service");
+      return Optional.of(Refusal.NO_SERVICES.with());
     }
     String service = fault.service();
     if (!service.isEmpty() && !services.contains(service)) {
-      return Optional.of("there is no service " + service + Nearest.hint(service, services));
+      return Optional.of(Refusal.unknown("service", service, services));
     }
     String edge = fault.edge();
     if (!edge.isEmpty() && !edges.contains(edge)) {
-      return Optional.of("there is no edge " + edge + Nearest.hint(edge, edges));
+      return Optional.of(Refusal.unknown("edge", edge, edges));
     }
     return Optional.empty();
   }

@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 
@@ -13,8 +14,8 @@ public interface StoreTargets {
   StoreTargets NONE =
       new StoreTargets() {
         @Override
-        public Optional<String> refusal(QuarantineAct act, NodeId node) {
-          return Optional.of("there is no store");
+        public Optional<Reason> refusal(QuarantineAct act, NodeId node) {
+          return Optional.of(Refusal.NO_STORE.with());
         }
 
         @Override
@@ -24,7 +25,7 @@ public interface StoreTargets {
       };
 
   /** Why nobody can be asked for it, empty where somebody can. */
-  Optional<String> refusal(QuarantineAct act, NodeId node);
+  Optional<Reason> refusal(QuarantineAct act, NodeId node);
 
   /**
    * Asks a member to bring it before the others.

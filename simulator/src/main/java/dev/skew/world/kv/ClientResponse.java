@@ -1,5 +1,6 @@
 package dev.skew.world.kv;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.network.WireMessage;
 import java.util.List;
@@ -12,16 +13,26 @@ import java.util.List;
  * @param values what a read found: empty for an absent key, more than one for siblings
  * @param context the causal context to hand in with the session's next request, may be empty
  * @param revision the store's revision after a consensus operation, 0 where there is none
- * @param error the server's own words when the outcome is not {@link Outcome#OK}, else empty
+ * @param reason the server's own words when the outcome is not {@link Outcome#OK}, else empty
  */
 public record ClientResponse(
-    long id, Outcome outcome, List<String> values, String context, long revision, String error)
+    long id, Outcome outcome, List<String> values, String context, long revision, Reason reason)
     implements WireMessage {
 
   private static final int HEADER_BYTES = 120;
 
   public ClientResponse {
     values = List.copyOf(values);
+  }
+
+  public ClientResponse(
+      long id, Outcome outcome, List<String> values, String context, long revision, String error) {
+    this(id, outcome, values, context, revision, Reason.verbatim(error));
+  }
+
+  /** The text of the reason. */
+  public String error() {
+    return reason.text();
   }
 
   @Override
@@ -38,6 +49,6 @@ public record ClientResponse(
   public void describe(TraceFields fields) {
     fields.put("request", id).put("outcome", outcome.label()).put("values", values.size());
     fields.putAll("value", values);
-    fields.put("revision", revision).put("error", error);
+    fields.put("revision", revision).putReason("error", reason);
   }
 }

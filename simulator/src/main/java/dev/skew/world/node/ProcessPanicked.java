@@ -1,5 +1,6 @@
 package dev.skew.world.node;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
@@ -14,6 +15,6 @@ public record ProcessPanicked(NodeId node, String complaint) implements TraceEve
 
   @Override
   public void describe(TraceFields fields) {
-    fields.put("node", node.name()).put("complaint", complaint);
+    fields.put("node", node.name()).putReason("complaint", Reason.verbatim(complaint));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.quorum.Claim.WriteId;
 import dev.skew.world.quorum.StoreMessage.TreeRows;
 import java.util.List;
@@ -24,7 +25,7 @@ sealed interface Accusation {
    *
    * @param judge the member
    */
-  Optional<String> objection(Judge judge);
+  Optional<Reason> objection(Judge judge);
 
   /**
    * What a member judges by.
@@ -61,18 +62,18 @@ sealed interface Accusation {
     }
 
     @Override
-    public Optional<String> objection(Judge judge) {
+    public Optional<Reason> objection(Judge judge) {
       long standing =
           witnesses.stream()
               .filter(place -> place != accused && !judge.decree.isOut(place))
               .distinct()
               .count();
       if (standing < judge.witnessesNeeded || Objects.equals(told, witnessed)) {
-        return Optional.of("the accusation is not proved");
+        return Optional.of(StoreError.ACCUSATION_UNPROVEN.with());
       }
       Row row = judge.own.get(subject);
       boolean isDenied = row != null && row.claims().stream().anyMatch(this::isDeniedBy);
-      return isDenied ? Optional.of("another copy denies the accusation") : Optional.empty();
+      return isDenied ? Optional.of(StoreError.ACCUSATION_DENIED.with()) : Optional.empty();
     }
 
     /** Whether who has the write first hand has another value than the witnesses. */
@@ -92,8 +93,10 @@ sealed interface Accusation {
   record FalseDigest(int accused, String subject, TreeRows rows) implements Accusation {
 
     @Override
-    public Optional<String> objection(Judge judge) {
-      return rows.isHashed() ? Optional.of("the accusation is not proved") : Optional.empty();
+    public Optional<Reason> objection(Judge judge) {
+      return rows.isHashed()
+          ? Optional.of(StoreError.ACCUSATION_UNPROVEN.with())
+          : Optional.empty();
     }
   }
 }

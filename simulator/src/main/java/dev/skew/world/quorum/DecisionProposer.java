@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
@@ -98,7 +99,7 @@ final class DecisionProposer {
       if (charge == null) {
         return;
       }
-      Optional<String> refusal = limits.refusal(context.decree, charge);
+      Optional<Reason> refusal = limits.refusal(context.decree, charge);
       if (refusal.isPresent()) {
         dismiss(charge, refusal.get());
       } else {
@@ -218,13 +219,13 @@ final class DecisionProposer {
       int about = context.ring.placeOf(order.about());
       if (context.decree.isOut(about) != order.isLift()) {
         orders.remove();
-        answer(order, Outcome.OK, "");
+        answer(order, Outcome.OK, Reason.NONE);
       }
     }
     proceed();
   }
 
-  private void dismiss(Charge charge, String reason) {
+  private void dismiss(Charge charge, Reason reason) {
     if (charge.accusation() == null) {
       answer(orders.remove(), Outcome.FAILED, reason);
       return;
@@ -235,7 +236,7 @@ final class DecisionProposer {
         new StoreEvent.ChargeDismissed(context.self, context.ring.at(charge.about()), reason));
   }
 
-  private void answer(StoreInput.QuarantineOrdered order, Outcome outcome, String error) {
+  private void answer(StoreInput.QuarantineOrdered order, Outcome outcome, Reason error) {
     ballotsOfOrder = 0;
     context.emit(
         new StoreEffect.Respond(
@@ -258,7 +259,7 @@ final class DecisionProposer {
     }
     current = null;
     if (ballot.charge.accusation() == null && ++ballotsOfOrder >= MOST_BALLOTS_OF_AN_ORDER) {
-      String error = "fewer than %d members have voted".formatted(limits.majority());
+      Reason error = StoreError.TOO_FEW_VOTES.with(limits.majority());
       answer(Objects.requireNonNull(orders.poll()), Outcome.UNKNOWN, error);
     }
     proceed();

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ sealed interface DecisionStep {
    * @param promised the ballot in which I vote instead; 0 where the charge is what is wrong
    * @param reason what is wrong with the charge, empty where it is the ballot
    */
-  record Refused(long epoch, long ballot, long promised, String reason) implements DecisionStep {
+  record Refused(long epoch, long ballot, long promised, Reason reason) implements DecisionStep {
 
     @Override
     public String label() {

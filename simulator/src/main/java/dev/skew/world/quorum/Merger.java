@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Operation;
@@ -102,9 +103,9 @@ final class Merger {
   private void mergeByHand(String key, SiblingRow row, StoreOrder.Keep keep) {
     Optional<Merged> merged = chosen(row.versions(), keep);
     if (merged.isEmpty()) {
-      refuse(key, "no single version is meant by " + keep);
+      refuse(key, StoreError.AMBIGUOUS_MERGE.with(keep));
     } else if (!writes.canReach(key)) {
-      refuse(key, "unavailable: too few replicas are up");
+      refuse(key, StoreError.MERGE_UNAVAILABLE.with());
     } else {
       write(key, row, merged.get(), By.OPERATOR);
     }
@@ -122,7 +123,7 @@ final class Merger {
         : MergePolicy.HIGHEST_WRITER.merge(own, Integer.MAX_VALUE);
   }
 
-  private void refuse(String key, String reason) {
+  private void refuse(String key, Reason reason) {
     context.record(new StoreEvent.MergeRefused(context.self, key, reason));
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.quorum.DecisionStep.Accept;
 import dev.skew.world.quorum.DecisionStep.Accepted;
 import dev.skew.world.quorum.DecisionStep.Charge;
@@ -103,11 +104,11 @@ final class Quarantine {
     if (isLate(from, prepare.base().epoch() + 1)) {
       return;
     }
-    Optional<String> objection = objection(prepare.charge());
+    Optional<Reason> objection = objection(prepare.charge());
     if (objection.isPresent()) {
       send(from, new Refused(epoch, ballot, 0, objection.get()));
     } else if (ballot <= minutes.promised()) {
-      send(from, new Refused(epoch, ballot, minutes.promised(), ""));
+      send(from, new Refused(epoch, ballot, minutes.promised(), Reason.NONE));
     } else {
       minutes = minutes.promise(ballot);
       Promise promise = new Promise(epoch, ballot, minutes.acceptedBallot(), minutes.accepted());
@@ -121,7 +122,7 @@ final class Quarantine {
       return;
     }
     if (accept.ballot() < minutes.promised()) {
-      send(from, new Refused(epoch, accept.ballot(), minutes.promised(), ""));
+      send(from, new Refused(epoch, accept.ballot(), minutes.promised(), Reason.NONE));
     } else {
       minutes = minutes.accept(accept.ballot(), accept.decree());
       saveThenSend(from, new Accepted(epoch, accept.ballot()));
@@ -138,8 +139,8 @@ final class Quarantine {
   }
 
   /** Why this member does not vote for it. */
-  private Optional<String> objection(Charge charge) {
-    Optional<String> refusal = limits.refusal(context.decree, charge);
+  private Optional<Reason> objection(Charge charge) {
+    Optional<Reason> refusal = limits.refusal(context.decree, charge);
     Accusation accusation = charge.accusation();
     return refusal.isPresent() || accusation == null ? refusal : accusation.objection(judge());
   }

@@ -1,14 +1,11 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.quorum.DecisionStep.Charge;
 import java.util.Optional;
 
 /** What a quarantine must leave: who can decide on the next one, and who can serve. */
 final class QuarantineLimits {
-
-  /** Those who would be left are those who vote on it, too. */
-  private static final String NO_FORCE =
-      "; force casts no votes: end another quarantine first, or cut the node off by a firewall";
 
   private final HashRing ring;
   private final StoreSettings settings;
@@ -24,37 +21,36 @@ final class QuarantineLimits {
   }
 
   /** Why a decree cannot be changed so, empty when it can. */
-  Optional<String> refusal(Decree base, Charge charge) {
+  Optional<Reason> refusal(Decree base, Charge charge) {
     String name = ring.at(charge.about()).name();
     boolean isOut = base.isOut(charge.about());
     if (charge.isLift()) {
-      return isOut ? Optional.empty() : Optional.of(name + " is not in quarantine");
+      return isOut ? Optional.empty() : Optional.of(StoreError.NOT_QUARANTINED.with(name));
     }
     if (isOut) {
-      return Optional.of(name + " is in quarantine already");
+      return Optional.of(StoreError.ALREADY_QUARANTINED.with(name));
     }
     int left = ring.size() - base.out().size() - 1;
     if (left < majority()) {
-      String reason =
+      Reason reason =
           left == 0
-              ? name + " is the last voter"
-              : "too few members would be left: %d of %d, and a decision needs %d"
-                  .formatted(left, ring.size(), majority());
-      return Optional.of(charge.isForced() ? reason + NO_FORCE : reason);
+              ? StoreError.LAST_VOTER.with(name)
+              : StoreError.TOO_FEW_VOTERS_LEFT.with(left, ring.size(), majority());
+      return Optional.of(charge.isForced() ? StoreError.FORCE_CASTS_NO_VOTES.with(reason) : reason);
     }
     return charge.isForced() ? Optional.empty() : starved(base.with(charge.about()), charge);
   }
 
   /** Who could not be served any more. */
-  private Optional<String> starved(Decree after, Charge charge) {
+  private Optional<Reason> starved(Decree after, Charge charge) {
     for (KeyspaceSettings keyspace : settings.keyspaces()) {
       boolean isAuthority =
           charge.about() == Math.min(settings.stamps().authority(), ring.size() - 1);
       if (keyspace.versioning() == Versioning.DB_TIMESTAMP && isAuthority) {
         return Optional.of(
-            ring.at(charge.about()) + " gives out the timestamps of keyspace " + keyspace.name());
+            StoreError.IS_TIMESTAMP_AUTHORITY.with(ring.at(charge.about()), keyspace.name()));
       }
-      Optional<String> refusal = starved(after, keyspace);
+      Optional<Reason> refusal = starved(after, keyspace);
       if (refusal.isPresent()) {
         return refusal;
       }
@@ -62,7 +58,7 @@ final class QuarantineLimits {
     return Optional.empty();
   }
 
-  private Optional<String> starved(Decree after, KeyspaceSettings keyspace) {
+  private Optional<Reason> starved(Decree after, KeyspaceSettings keyspace) {
     KeyspaceSettings.Replication replication = keyspace.replication();
     int needed = Math.max(replication.writeAcks(), replication.readReplies());
     int copies = keyspace.isSloppy() ? ring.size() : Math.min(replication.copies(), ring.size());
@@ -72,9 +68,7 @@ final class QuarantineLimits {
         left += after.isOut(place) ? 0 : 1;
       }
       if (left < needed) {
-        return Optional.of(
-            "too few replicas would be left of some keys of keyspace %s: %d, and a quorum is %d"
-                .formatted(keyspace.name(), left, needed));
+        return Optional.of(StoreError.TOO_FEW_REPLICAS_LEFT.with(keyspace.name(), left, needed));
       }
     }
     return Optional.empty();

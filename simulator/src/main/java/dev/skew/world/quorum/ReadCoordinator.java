@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SequenceMap;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
@@ -69,8 +70,8 @@ final class ReadCoordinator {
     if (replicas.length < needed) {
       context.counters.increment(Counter.UNAVAILABLE);
       context.counters.increment(Counter.READS_FAILED);
-      String error = needed + " replicas must answer, " + replicas.length + " are up";
-      requester.fail(context, Outcome.FAILED, "unavailable: " + error);
+      Reason error = StoreError.READ_UNAVAILABLE.with(needed, replicas.length);
+      requester.fail(context, Outcome.FAILED, error);
       return;
     }
     ReadOperation read =
@@ -191,9 +192,8 @@ final class ReadCoordinator {
     reads.remove(read.id);
     context.counters.increment(Counter.UNAVAILABLE);
     context.counters.increment(Counter.READS_FAILED);
-    String problem =
-        isOpen ? "replicas contradict each other about " : "too few replicas vouch for the newest ";
-    String error = "unavailable: " + problem + read.key;
+    Reason error =
+        (isOpen ? StoreError.READ_CONTRADICTED : StoreError.READ_UNCONFIRMED).with(read.key);
     read.requester.fail(context, Outcome.FAILED, error);
     return false;
   }
@@ -383,7 +383,7 @@ final class ReadCoordinator {
     if (!read.isAnswered) {
       context.counters.increment(Counter.READS_TIMED_OUT);
       context.counters.increment(Counter.UNAVAILABLE);
-      String error = "read timed out with " + read.replies() + " of " + read.needed + " answers";
+      Reason error = StoreError.READ_TIMEOUT.with(read.replies(), read.needed);
       read.requester.fail(context, Outcome.UNKNOWN, error);
     }
     mendUnlessOpen(read);

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
@@ -41,7 +42,7 @@ record Requester(NodeId node, long forwardId, ClientRequest request) {
     answer(context, new ClientResponse(request.id(), Outcome.OK, values, seen, 0, ""));
   }
 
-  void fail(StoreContext context, Outcome outcome, String error) {
+  void fail(StoreContext context, Outcome outcome, Reason error) {
     String seen = request.context();
     answer(context, new ClientResponse(request.id(), outcome, List.of(), seen, 0, error));
   }

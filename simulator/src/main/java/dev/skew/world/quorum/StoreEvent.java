@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
@@ -126,7 +127,15 @@ public sealed interface StoreEvent extends TraceEvent {
   }
 
   /** A node did not merge what an operator told it to. */
-  record MergeRefused(NodeId node, String key, String reason) implements StoreEvent {
+  record MergeRefused(NodeId node, String key, Reason cause) implements StoreEvent {
+
+    public MergeRefused(NodeId node, String key, String reason) {
+      this(node, key, Reason.verbatim(reason));
+    }
+
+    public String reason() {
+      return cause.text();
+    }
 
     @Override
     public String kind() {
@@ -135,7 +144,7 @@ public sealed interface StoreEvent extends TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
-      fields.put("node", node.name()).put("key", key).put("reason", reason);
+      fields.put("node", node.name()).put("key", key).putReason("reason", cause);
     }
   }
 
@@ -336,7 +345,15 @@ public sealed interface StoreEvent extends TraceEvent {
   }
 
   /** An accused node stays, for this reason. */
-  record ChargeDismissed(NodeId node, NodeId peer, String reason) implements StoreEvent {
+  record ChargeDismissed(NodeId node, NodeId peer, Reason cause) implements StoreEvent {
+
+    public ChargeDismissed(NodeId node, NodeId peer, String reason) {
+      this(node, peer, Reason.verbatim(reason));
+    }
+
+    public String reason() {
+      return cause.text();
+    }
 
     @Override
     public String kind() {
@@ -345,7 +362,7 @@ public sealed interface StoreEvent extends TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
-      fields.put("node", node.name()).put("peer", peer.name()).put("reason", reason);
+      fields.put("node", node.name()).put("peer", peer.name()).putReason("reason", cause);
     }
   }
 }

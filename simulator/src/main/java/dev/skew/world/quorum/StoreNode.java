@@ -3,6 +3,7 @@ package dev.skew.world.quorum;
 import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Reason;
 import dev.skew.world.clock.HybridTimestamp;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.clock.TrueTime;
@@ -179,19 +180,20 @@ public final class StoreNode {
   private void onAsked(Requester requester) {
     ClientRequest request = requester.request();
     if (context.decree.isOut(context.place)) {
-      requester.fail(context, Outcome.FAILED, "unavailable: " + context.self + " is in quarantine");
+      requester.fail(
+          context, Outcome.FAILED, StoreError.COORDINATOR_QUARANTINED.with(context.self));
       return;
     }
     Mutation mutation = Mutation.of(request);
     if (!request.context().isEmpty() && !CausalContext.isWellFormed(request.context())) {
-      String error = "context \"" + request.context() + "\" is not one this store gave out";
+      Reason error = StoreError.INVALID_CONTEXT.with(request.context());
       requester.fail(context, Outcome.FAILED, error);
     } else if (mutation != null) {
       writes.onRequest(requester, mutation);
     } else if (request.operation() instanceof Operation.Get get) {
       reads.onRequest(requester, get);
     } else {
-      String error = "a store without consensus cannot compare-and-set nor write keys together";
+      Reason error = StoreError.NEEDS_CONSENSUS.with();
       requester.fail(context, Outcome.FAILED, error);
     }
   }

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.clock.HybridTimestamp;
 import dev.skew.world.clock.TrueTime;
 
@@ -38,9 +39,9 @@ final class Versioner {
    *
    * @return what is wrong with the write, empty when nothing is
    */
-  String version(Write write) {
+  Reason version(Write write) {
     Versioning versioning = context.keyspace(write.keyspace).versioning();
-    String problem =
+    Reason problem =
         switch (versioning) {
           case LAST_WRITE_WINS -> byTimestamp(write, wallTimestamp(write.keyspace));
           case DB_TIMESTAMP -> byTimestamp(write, write.authorityNanos);
@@ -51,12 +52,12 @@ final class Versioner {
     return problem;
   }
 
-  private String byTimestamp(Write write, long wallNanos) {
+  private Reason byTimestamp(Write write, long wallNanos) {
     return byStamp(write, new HybridTimestamp(wallNanos, 0));
   }
 
   /** The session's last timestamp comes first, so that what it caused comes later. */
-  private String byHybridTime(Write write) {
+  private Reason byHybridTime(Write write) {
     HybridTimestamp seen = CausalContext.stampOf(write.mutation.seen());
     context.hlc.receive(context.wallNanos(), seen);
     HybridTimestamp stamp = context.hlc.tick(wallNanos(write.keyspace));
@@ -64,38 +65,37 @@ final class Versioner {
     return byStamp(write, stamp);
   }
 
-  private String byStamp(Write write, HybridTimestamp stamp) {
+  private Reason byStamp(Write write, HybridTimestamp stamp) {
     boolean isWaited = context.keyspace(write.keyspace).isCommitWaiting();
     var origin = new StampedRow.Origin(context.self.index(), isWaited);
     finish(write, write.mutation.stamped(stamp, origin), stamp.toString());
-    return "";
+    return Reason.NONE;
   }
 
-  private String bySiblings(Write write) {
+  private Reason bySiblings(Write write) {
     String key = write.mutation.key();
     SiblingRow standing =
         replica.table().get(key) instanceof SiblingRow row ? row : SiblingRow.EMPTY;
     if (standing.versions().size() >= context.settings.requests().maxSiblings()
         && CausalContext.clockOf(write.mutation.seen(), key).isEmpty()) {
-      return "%d siblings: read the key and write with its context"
-          .formatted(standing.versions().size());
+      return StoreError.TOO_MANY_SIBLINGS.with(standing.versions().size());
     }
     SiblingRow row =
         write.mutation.siblings(standing, context.actor, ++lastDot, context.wallNanos());
     write.seen = CausalContext.withClock(write.mutation.seen(), key, row.context());
     finish(write, row, row.context().toString());
-    return "";
+    return Reason.NONE;
   }
 
-  private String byMerging(Write write) {
+  private Reason byMerging(Write write) {
     String key = write.mutation.key();
     CrdtRow standing = replica.table().get(key) instanceof CrdtRow row ? row : CrdtRow.EMPTY;
     if (standing.isCounter() && write.mutation.value() == null) {
-      return "a counter cannot be deleted: its replicas would not agree from when on to count";
+      return StoreError.COUNTER_DELETE.with();
     }
     CrdtRow row = write.mutation.merged(standing, context.actor, ++lastDot, context.wallNanos());
     finish(write, row, row.set().context().toString());
-    return "";
+    return Reason.NONE;
   }
 
   private void finish(Write write, Row row, String version) {

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SequenceMap;
 import dev.skew.world.clock.HybridTimestamp;
 import dev.skew.world.kv.Outcome;
@@ -79,7 +80,7 @@ final class WriteCoordinator {
     if (context.keyspace(write.keyspace).isSloppy()) {
       begin(write);
     } else {
-      refuseUnavailable(write, "no replica of the key is up");
+      refuseUnavailable(write, StoreError.NO_REPLICA_UP.with());
     }
   }
 
@@ -97,7 +98,8 @@ final class WriteCoordinator {
 
   private void askForStamp(Write write) {
     if (liveness.isSuspect(authority())) {
-      refuseUnavailable(write, context.ring.at(authority()) + ", which gives timestamps, is down");
+      refuseUnavailable(
+          write, StoreError.TIMESTAMP_AUTHORITY_DOWN.with(context.ring.at(authority())));
       return;
     }
     await(write);
@@ -152,7 +154,7 @@ final class WriteCoordinator {
     int up = up(write.targets);
     int needed = keyspace.replication().writeAcks();
     if (up < needed) {
-      refuseUnavailable(write, needed + " replicas must take the write, " + up + " are up");
+      refuseUnavailable(write, StoreError.WRITE_UNAVAILABLE.with(needed, up));
       return;
     }
     if (keyspace.isUnderHybridTime()) {
@@ -189,7 +191,7 @@ final class WriteCoordinator {
   }
 
   private void version(Write write) {
-    String problem = versioner.version(write);
+    Reason problem = versioner.version(write);
     if (!problem.isEmpty()) {
       refuse(write, problem);
       return;
@@ -339,7 +341,7 @@ final class WriteCoordinator {
     } else if (possible < needed) {
       write.isAnswered = true;
       context.counters.increment(Counter.WRITES_TIMED_OUT);
-      String error = needed + " replicas must keep the write, only " + possible + " can";
+      Reason error = StoreError.WRITE_REJECTED.with(needed, possible);
       write.requester.fail(context, Outcome.UNKNOWN, error);
     }
   }
@@ -356,20 +358,18 @@ final class WriteCoordinator {
     writes.remove(id);
     if (write.isHandedOn) {
       liveness.missed(write.targets[0]);
-      timeOut(write, "write timed out at " + context.ring.at(write.targets[0]));
+      timeOut(write, StoreError.FORWARD_TIMEOUT.with(context.ring.at(write.targets[0])));
     } else if (write.keyed == null && context.keyspace(write.keyspace).isUnderHybridTime()) {
       suspectSilent(write);
-      String answers = Integer.bitCount(write.ackedMask) + " replicas";
-      refuse(write, "write timed out: only " + answers + " said how late it is");
+      refuse(write, StoreError.TIMESTAMP_QUORUM_TIMEOUT.with(Integer.bitCount(write.ackedMask)));
     } else if (write.keyed == null) {
       liveness.missed(authority());
-      refuse(write, "write timed out: " + context.ring.at(authority()) + " gave no timestamp");
+      refuse(write, StoreError.TIMESTAMP_TIMEOUT.with(context.ring.at(authority())));
     } else if (write.sentMask == 0) {
-      refuse(write, "write timed out in commit-wait");
+      refuse(write, StoreError.COMMIT_WAIT_TIMEOUT.with());
     } else {
       keepHints(write);
-      String acks = Integer.bitCount(write.ackedMask) + " acknowledgements";
-      timeOut(write, "write timed out with " + acks);
+      timeOut(write, StoreError.WRITE_TIMEOUT.with(Integer.bitCount(write.ackedMask)));
     }
   }
 
@@ -399,7 +399,7 @@ final class WriteCoordinator {
     }
   }
 
-  private void timeOut(Write write, String error) {
+  private void timeOut(Write write, Reason error) {
     if (!write.isAnswered) {
       context.counters.increment(Counter.WRITES_TIMED_OUT);
       context.counters.increment(Counter.UNAVAILABLE);
@@ -407,12 +407,12 @@ final class WriteCoordinator {
     }
   }
 
-  private void refuseUnavailable(Write write, String error) {
+  private void refuseUnavailable(Write write, Reason error) {
     context.counters.increment(Counter.UNAVAILABLE);
-    refuse(write, "unavailable: " + error);
+    refuse(write, error);
   }
 
-  private void refuse(Write write, String error) {
+  private void refuse(Write write, Reason error) {
     writes.remove(write.id);
     context.counters.increment(Counter.WRITES_FAILED);
     write.requester.fail(context, Outcome.FAILED, error);

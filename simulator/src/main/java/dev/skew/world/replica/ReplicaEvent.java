@@ -1,5 +1,6 @@
 package dev.skew.world.replica;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
@@ -77,7 +78,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
     @Override
     public void describe(TraceFields fields) {
       fields.put("node", node.name()).put("thread", thread.label());
-      fields.put("code", error.code()).put("error", error.text());
+      fields.put("code", error.code()).putReason("error", Reason.verbatim(error.text()));
     }
   }
 
@@ -111,7 +112,15 @@ public sealed interface ReplicaEvent extends TraceEvent {
   }
 
   /** A switchover was given up and undone. */
-  record TakeoverFailed(NodeId node, String reason) implements ReplicaEvent {
+  record TakeoverFailed(NodeId node, Reason cause) implements ReplicaEvent {
+
+    public TakeoverFailed(NodeId node, String reason) {
+      this(node, Reason.verbatim(reason));
+    }
+
+    public String reason() {
+      return cause.text();
+    }
 
     @Override
     public String kind() {
@@ -120,7 +129,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
-      fields.put("node", node.name()).put("reason", reason);
+      fields.put("node", node.name()).putReason("reason", cause);
     }
   }
 

@@ -19,7 +19,7 @@ public sealed interface ReplicaOrder extends WireMessage {
 
   @Override
   default void describe(TraceFields fields) {
-    fields.put("order", getClass().getSimpleName());
+    fields.put("order", OrderCodes.of(this));
   }
 
   /** {@code STOP REPLICA IO_THREAD} or {@code SQL_THREAD}. */

@@ -1,5 +1,6 @@
 package dev.skew.world.replica;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -105,23 +106,23 @@ final class TakeoverRule {
     if (number != session || phase == Phase.NONE) {
       return;
     }
-    String reason =
+    Reason reason =
         phase == Phase.DRAINING
-            ? "timeout reached waiting for received transactions to be applied"
+            ? SwitchoverError.RELAY_LOG_TIMEOUT.with()
             : wanted == null
-                ? "the PRIMARY did not answer"
-                : "timeout reached waiting for transactions of the PRIMARY to be applied";
+                ? SwitchoverError.PRIMARY_TIMEOUT.with()
+                : SwitchoverError.CATCH_UP_TIMEOUT.with();
     fail(reason);
   }
 
   /** The server gets other data: it is no candidate any more. */
   void onRebuild() {
     if (phase != Phase.NONE) {
-      fail("the instance is being rebuilt");
+      fail(SwitchoverError.CANDIDATE_REBUILDING.with());
     }
   }
 
-  private void fail(String reason) {
+  private void fail(Reason reason) {
     abandon();
     context.note(new ReplicaEvent.TakeoverFailed(context.self, reason));
   }

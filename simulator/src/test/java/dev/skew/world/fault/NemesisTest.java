@@ -266,7 +266,7 @@ class NemesisTest {
 
     assertThat(world.lines())
         .containsExactly(
-            "1s fault-refused there is no leader now",
+            "1s fault-refused the cluster has no leader",
             "2s fault-refused every node is chosen, there is nobody at the other end of a link",
             "3s fault-injected etcd-0",
             "3s pause etcd-0");

@@ -101,7 +101,7 @@ class NodeSelectorTest {
     NodeSelector leader = FaultGrammar.selector("leader");
 
     assertThatThrownBy(() -> leader.choose(MEMBERS, Optional.empty(), new Seed(1).random()))
-        .hasMessage("there is no leader now");
+        .hasMessage("the cluster has no leader");
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.skew.world.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.Reason;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ class RaftActTest {
     world.operated(group);
 
     world.nemesis().inject("1", FaultGrammar.parse("chaos raft move-leader --to etcd-1"));
-    group.answer.onAnswer(true, "Leadership transferred from etcd-0 to etcd-1");
+    group.answer.onAnswer(true, Reason.verbatim("Leadership transferred from etcd-0 to etcd-1"));
 
     assertThat(group.done).containsExactly("MoveLeader[] [etcd-1]");
     assertThat(world.lines())
@@ -109,7 +110,7 @@ class RaftActTest {
 
     private final List<String> done = new ArrayList<>();
     private List<NodeId> claimants = List.of();
-    private Optional<String> refusal = Optional.empty();
+    private Optional<Reason> refusal = Optional.empty();
     private Answer answer = (well, text) -> {};
 
     @Override
@@ -118,7 +119,7 @@ class RaftActTest {
     }
 
     @Override
-    public Optional<String> refusal(RaftAct act, List<NodeId> nodes) {
+    public Optional<Reason> refusal(RaftAct act, List<NodeId> nodes) {
       return refusal;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.Trace;
 import dev.skew.world.fault.ReplicationFault.Threads;
@@ -206,7 +207,7 @@ class ReplicationFaultTest {
   private static final class Servers implements ReplicaTargets {
 
     final List<String> done = new ArrayList<>();
-    Optional<String> refusal = Optional.empty();
+    Optional<Reason> refusal = Optional.empty();
     private final RecordedWorld world = new RecordedWorld();
 
     List<FaultTargets.Member> members() {
@@ -229,7 +230,7 @@ class ReplicationFaultTest {
     }
 
     @Override
-    public Optional<String> refusal(ReplicationFault fault, NodeId node) {
+    public Optional<Reason> refusal(ReplicationFault fault, NodeId node) {
       return refusal;
     }
 

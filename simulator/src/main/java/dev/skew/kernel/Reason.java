@@ -1,0 +1,31 @@
+package dev.skew.kernel;
+
+/**
+ * A message in a trace event, with what the trace hash needs to be independent of its wording.
+ *
+ * @param code identifies the kind of message and never changes
+ * @param text what users read
+ * @param releasedText the wording of the first release, which model 1 hashes
+ */
+public record Reason(String code, String text, String releasedText) {
+
+  /** No message. */
+  public static final Reason NONE = new Reason("", "", "");
+
+  /**
+   * Output of a simulated program, such as an etcd or MySQL error. It is part of the model: only a
+   * new model may change it. Messages in Skew's own words come from a {@link ReasonCode}.
+   */
+  public static Reason verbatim(String text) {
+    return text.isEmpty() ? NONE : new Reason("verbatim", text, text);
+  }
+
+  public boolean isEmpty() {
+    return code.isEmpty();
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}
