@@ -23,6 +23,9 @@ public final class EventLog implements TraceListener, HistoryObserver {
   /** Lines of a kind that are kept, unless told otherwise. */
   public static final int LINES_PER_KIND = 20_000;
 
+  /** Estimated heap of a line with its trace event. */
+  public static final int LINE_BYTES = 300;
+
   private record Numbered(long number, LogRecord line) {}
 
   private final SiteClocks clocks;
@@ -85,5 +88,10 @@ public final class EventLog implements TraceListener, HistoryObserver {
   /** How many lines of each kind had to make room for later ones. */
   public SortedMap<String, Long> dropped() {
     return Collections.unmodifiableSortedMap(dropped);
+  }
+
+  /** Estimated heap of the lines. */
+  public long estimatedBytes() {
+    return kinds.values().stream().mapToLong(ArrayDeque::size).sum() * LINE_BYTES;
   }
 }

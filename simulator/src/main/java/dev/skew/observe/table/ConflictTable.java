@@ -53,6 +53,7 @@ final class ConflictTable implements Table {
   private final ArrayDeque<Conflict> conflicts = new ArrayDeque<>();
   private final Map<String, List<Conflict>> open = new HashMap<>(); // never iterated
   private long droppedRows;
+  private long writtenRows;
 
   ConflictTable(SiteClocks clocks) {
     this.clocks = clocks;
@@ -64,6 +65,7 @@ final class ConflictTable implements Table {
     }
     Conflict conflict = new Conflict(detected, clocks.rightNanos(atNanos));
     conflicts.addLast(conflict);
+    writtenRows += detected.valueHashes().size();
     open.computeIfAbsent(detected.key(), key -> new ArrayList<>()).add(conflict);
   }
 
@@ -112,5 +114,10 @@ final class ConflictTable implements Table {
         .text(by == null ? null : by.label())
         .text(conflict.ticket)
         .endRow();
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return conflicts.size() * 200L + (writtenRows - droppedRows) * 30 + open.size() * 120L;
   }
 }

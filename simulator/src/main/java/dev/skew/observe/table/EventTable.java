@@ -51,4 +51,9 @@ record EventTable(EventLog log) implements Table {
           .endRow();
     }
   }
+
+  @Override
+  public long estimatedBytes() {
+    return log.estimatedBytes();
+  }
 }

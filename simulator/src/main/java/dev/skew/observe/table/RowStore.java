@@ -162,4 +162,9 @@ final class RowStore implements Table, RowSink {
       case TEXT -> throw new AssertionError("texts are kept apart");
     }
   }
+
+  @Override
+  public long estimatedBytes() {
+    return 8L * capacity * columns.size();
+  }
 }

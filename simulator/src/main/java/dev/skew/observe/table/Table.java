@@ -10,4 +10,9 @@ public interface Table {
 
   /** Says every row that is there, in the order in which they came. */
   void writeTo(RowSink sink);
+
+  /** Estimated heap of the rows, from counts. */
+  default long estimatedBytes() {
+    return 0;
+  }
 }

@@ -22,21 +22,26 @@ final class StoredSeries implements Series {
   /**
    * Adds a sample.
    *
+   * @return the heap of the chunk that this completed, or 0
    * @throws IllegalArgumentException when it is not later than the last one
    */
-  void add(long atMillis, double value) {
+  int add(long atMillis, double value) {
     if (atMillis <= open.lastMillis() && !isEmpty()) {
       throw new IllegalArgumentException(
           "%s: a sample at %d ms must be later than the last one, at %d ms"
               .formatted(labels, atMillis, open.lastMillis()));
     }
+    int sealedBytes = 0;
     if (open.isFull()) {
       if (full.isEmpty()) {
         full = new ArrayList<>();
       }
-      full.add(open.seal());
+      Chunk sealed = open.seal();
+      full.add(sealed);
+      sealedBytes = 60 + sealed.allocatedBytes();
     }
     open.add(atMillis, value);
+    return sealedBytes;
   }
 
   boolean isEmpty() {

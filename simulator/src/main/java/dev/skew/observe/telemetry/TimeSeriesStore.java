@@ -20,11 +20,15 @@ public final class TimeSeriesStore implements SeriesSource {
   /** How often old samples are looked for, in parts of the retention. */
   private static final int SWEEPS_PER_RETENTION = 10;
 
+  /** A series with its index entry, its open chunk and its entry in a scrape loop or rule. */
+  private static final int SERIES_BYTES = 500;
+
   private final long retentionMillis;
   private final Map<String, Map<Labels, StoredSeries>> byName = new TreeMap<>();
   private final Map<String, Metric> metrics = new TreeMap<>();
   private long newestMillis = Long.MIN_VALUE;
   private long nextSweepMillis = Long.MIN_VALUE;
+  private long allocatedBytes;
 
   /**
    * An empty store.
@@ -69,7 +73,7 @@ public final class TimeSeriesStore implements SeriesSource {
 
   /** Adds a sample to a series that was looked up before. */
   void add(StoredSeries series, long atMillis, double value) {
-    series.add(atMillis, value);
+    allocatedBytes += series.add(atMillis, value);
     if (atMillis > newestMillis) {
       newestMillis = atMillis;
       if (newestMillis >= nextSweepMillis) {
@@ -85,7 +89,12 @@ public final class TimeSeriesStore implements SeriesSource {
   StoredSeries series(Labels labels) {
     return byName
         .computeIfAbsent(labels.metric(), name -> new TreeMap<>())
-        .computeIfAbsent(labels, StoredSeries::new);
+        .computeIfAbsent(labels, this::newSeries);
+  }
+
+  private StoredSeries newSeries(Labels labels) {
+    allocatedBytes += SERIES_BYTES + labels.toString().length();
+    return new StoredSeries(labels);
   }
 
   private void sweep() {
@@ -152,5 +161,10 @@ public final class TimeSeriesStore implements SeriesSource {
     StoreSize.Count count = new StoreSize.Count();
     byName.values().forEach(family -> family.values().forEach(each -> each.count(count)));
     return count.total();
+  }
+
+  /** Estimated heap of all series and chunks ever written, including expired ones. */
+  public long estimatedBytes() {
+    return allocatedBytes;
   }
 }

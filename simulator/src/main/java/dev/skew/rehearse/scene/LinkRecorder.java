@@ -56,4 +56,9 @@ public final class LinkRecorder implements Onlooker {
     Map.Entry<Long, List<TouchedLink>> before = changes.floorEntry(nanos);
     return before == null ? List.of() : before.getValue();
   }
+
+  @Override
+  public long estimatedBytes() {
+    return linkCount * 80L + changes.size() * 100L;
+  }
 }

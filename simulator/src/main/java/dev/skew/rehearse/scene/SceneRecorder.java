@@ -56,4 +56,9 @@ public final class SceneRecorder implements Onlooker {
     Map.Entry<Long, Scene> before = scenes.floorEntry(nanos);
     return (before == null ? scenes.firstEntry() : before).getValue();
   }
+
+  @Override
+  public long estimatedBytes() {
+    return scenes.size() * (200 + 130L * premises.machines().size());
+  }
 }

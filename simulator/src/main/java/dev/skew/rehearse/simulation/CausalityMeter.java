@@ -91,4 +91,9 @@ final class CausalityMeter extends Meter.OfOperationsAndRecords {
           && clock.compare(that.clock) == VectorClock.Order.BEFORE;
     }
   }
+
+  @Override
+  public long estimatedBytes() {
+    return inspector.estimatedBytes();
+  }
 }

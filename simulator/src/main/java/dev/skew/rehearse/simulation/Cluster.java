@@ -310,4 +310,22 @@ public final class Cluster {
   private Host host(NodeId node) {
     return Objects.requireNonNull(hosts.get(node), () -> node + " is no machine");
   }
+
+  /** Estimated heap of queued events, the network, nodes, clients and requests in flight. */
+  long estimatedBytes() {
+    long bytes = queue.size() * 150L + network.estimatedBytes();
+    for (Host host : hosts.values()) {
+      bytes +=
+          host.handle().estimatedBytes()
+              + host.software().estimatedBytes()
+              + host.software().disk().estimatedBytes();
+    }
+    for (ClientProcess client : clientProcesses) {
+      bytes += client.counters().estimatedBytes();
+    }
+    for (History history : histories.values()) {
+      bytes += history.inFlightCount() * 700;
+    }
+    return bytes + (replication == null ? 0 : replication.estimatedBytes());
+  }
 }

@@ -193,4 +193,9 @@ final class DegradationMeter implements Meter.OfCompletions {
       return isAsked(second) && inTime[second] < HEALTHY_SHARE * underWay[second];
     }
   }
+
+  @Override
+  public long estimatedBytes() {
+    return targets.stream().mapToLong(target -> 3L * Integer.BYTES * target.underWay.length).sum();
+  }
 }

@@ -231,4 +231,9 @@ final class ExpectationJudge {
         ? String.format(Locale.ROOT, "%.0f", number)
         : Sentences.amount(measure, number);
   }
+
+  /** Estimated heap of its meters. */
+  long estimatedBytes() {
+    return meter.estimatedBytes() + before.estimatedBytes();
+  }
 }

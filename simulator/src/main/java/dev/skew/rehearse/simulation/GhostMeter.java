@@ -43,4 +43,9 @@ final class GhostMeter implements Meter.OfCompletions {
             .count();
     return ghosts.size() + standing;
   }
+
+  @Override
+  public long estimatedBytes() {
+    return (keyOfUnacknowledged.size() + ghosts.size()) * 110L;
+  }
 }

@@ -105,4 +105,9 @@ interface Meter {
       super(subjects);
     }
   }
+
+  /** Estimated heap of its samples, from counts. */
+  default long estimatedBytes() {
+    return 0;
+  }
 }

@@ -186,6 +186,8 @@ public final class Monitoring implements RunListener {
 
   private final class Evaluations implements Onlooker {
 
+    private long transitionBytes;
+
     @Override
     public long nextNanos() {
       long nextMillis = rules.nextEvaluationMillis();
@@ -196,7 +198,17 @@ public final class Monitoring implements RunListener {
     public void look(long atNanos) {
       List<AlertTransition> changed = rules.evaluate(millisAt(atNanos));
       transitions.addAll(changed);
+      changed.forEach(each -> transitionBytes += bytesOf(each));
       changed.forEach(pager);
+    }
+
+    @Override
+    public long estimatedBytes() {
+      return store.estimatedBytes() + transitionBytes + targets.size() * 2_000L;
+    }
+
+    private static long bytesOf(AlertTransition transition) {
+      return 500 + transition.annotations().values().stream().mapToLong(String::length).sum();
     }
   }
 }

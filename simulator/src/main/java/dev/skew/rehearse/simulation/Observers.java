@@ -347,4 +347,10 @@ final class Observers implements StepObserver {
     }
     return judge;
   }
+
+  /** Estimated heap of all meters. */
+  long estimatedBytes() {
+    return meters.stream().mapToLong(Meter::estimatedBytes).sum()
+        + judges.stream().mapToLong(ExpectationJudge::estimatedBytes).sum();
+  }
 }

@@ -13,4 +13,9 @@ public interface Onlooker {
 
   /** The instant has come, and everything due by then has happened. */
   void look(long atNanos);
+
+  /** Estimated heap of what it has recorded, from counts. */
+  default long estimatedBytes() {
+    return 0;
+  }
 }

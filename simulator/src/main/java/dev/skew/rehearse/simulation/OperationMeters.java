@@ -165,6 +165,11 @@ final class OperationMeters {
       public String excuse() {
         return "nobody was answered";
       }
+
+      @Override
+      public long estimatedBytes() {
+        return 16L * quantiles.count();
+      }
     };
   }
 

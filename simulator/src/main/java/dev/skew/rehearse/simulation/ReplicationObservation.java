@@ -262,4 +262,9 @@ final class ReplicationObservation implements StoreView, TraceListener {
     String value = node == null ? null : node.rows().get(key);
     return value == null ? List.of() : List.of(value);
   }
+
+  /** Estimated heap of the commit times. */
+  long estimatedBytes() {
+    return commits.size() * 40L;
+  }
 }

@@ -410,4 +410,12 @@ public final class Run implements AutoCloseable {
   public void close() {
     cluster.actors().close();
   }
+
+  /** Estimated heap of everything that grows in this run and its onlookers. */
+  public long estimatedBytes() {
+    return cluster.estimatedBytes()
+        + observers.estimatedBytes()
+        + stops.estimatedBytes()
+        + judged.stream().mapToLong(each -> each.checks().estimatedBytes()).sum();
+  }
 }

@@ -128,4 +128,9 @@ public final class SiteRecorder implements RunListener, Onlooker {
     }
     return tables;
   }
+
+  @Override
+  public long estimatedBytes() {
+    return tables().stream().mapToLong(Table::estimatedBytes).sum();
+  }
 }

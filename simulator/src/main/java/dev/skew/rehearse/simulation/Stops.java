@@ -47,4 +47,9 @@ final class Stops {
       }
     }
   }
+
+  /** Estimated heap of what the onlookers have recorded. */
+  long estimatedBytes() {
+    return onlookers.stream().mapToLong(Onlooker::estimatedBytes).sum();
+  }
 }

@@ -193,4 +193,9 @@ public final class VitalSigns implements Onlooker {
     }
     return names;
   }
+
+  @Override
+  public long estimatedBytes() {
+    return seconds.size() * 100L + answers.size() * 250L + divergent.size() * 50L;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.observe.log.EventLog;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.observe.log.LogRecord;
 import dev.skew.world.fault.FaultEvent;
@@ -204,5 +205,10 @@ public final class EventFeed {
       throw new IllegalStateException("no event " + number + " of " + count);
     }
     return entry;
+  }
+
+  /** Estimated heap of the entries, some of whose lines the event log holds as well. */
+  synchronized long estimatedBytes() {
+    return Math.min(count, CAPACITY) * EventLog.LINE_BYTES;
   }
 }

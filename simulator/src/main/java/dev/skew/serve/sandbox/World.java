@@ -62,6 +62,7 @@ public final class World implements AutoCloseable {
   private final List<Happened> faults = new ArrayList<>();
   private final Map<String, Shell> shells = new LatestShells();
   private final Run run;
+  private final long fixedBytes;
   private final ClockMap clock;
   private final PrometheusApi byWallClock;
   private final PrometheusApi byOwnClock;
@@ -101,6 +102,8 @@ public final class World implements AutoCloseable {
     this.clock = new ClockMap(wallMillis, monitoring.millisAt(0), 0);
     this.byWallClock = prometheus(clock);
     this.byOwnClock = prometheus(ClockMap.absolute());
+    this.fixedBytes =
+        MemoryEstimate.fixedBytes(request.scenario()) + MemoryEstimate.ruleBytes(rules);
     this.run = Run.begin(request, new Watch());
   }
 
@@ -208,6 +211,17 @@ public final class World implements AutoCloseable {
 
   public boolean isOver() {
     return run.isOver();
+  }
+
+  /**
+   * Estimates the live heap of this world from counts. The result depends only on the history, and
+   * takes time in proportion to the number of nodes.
+   */
+  public long estimatedBytes() {
+    return fixedBytes
+        + run.estimatedBytes()
+        + feed.estimatedBytes()
+        + faults.size() * MemoryEstimate.FAULT_EVENT_BYTES;
   }
 
   void advanceTo(long nanos) {

@@ -28,6 +28,7 @@ final class AcknowledgedWrites implements Checker {
   private final LongPredicate isSettled;
   private final Findings findings;
   private long acknowledged;
+  private long retained;
   private long lost;
   private long unresolved;
 
@@ -53,7 +54,9 @@ final class AcknowledgedWrites implements Checker {
       findings.checked();
       acknowledged++;
       if (!write.isDeletion || isRegister) {
+        retained -= write.ofKey.acknowledged.size();
         write.ofKey.acknowledged.add(write.begunNanos, completion.atNanos());
+        retained += write.ofKey.acknowledged.size();
       }
     }
   }
@@ -129,5 +132,10 @@ final class AcknowledgedWrites implements Checker {
       }
     }
     return String.join("\n", lines);
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return retained * 28;
   }
 }

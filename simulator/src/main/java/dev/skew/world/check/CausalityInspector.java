@@ -83,6 +83,7 @@ public final class CausalityInspector implements HistoryObserver {
   private final Map<String, Map<String, Write>> sessions = new HashMap<>(); // the same
   private final Map<Long, Write> underWay = new HashMap<>(); // the same
   private final long[] counts = new long[Issue.values().length];
+  private long writeCount;
 
   @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this object
   public long count(Issue issue) {
@@ -100,6 +101,7 @@ public final class CausalityInspector implements HistoryObserver {
       Write write =
           new Write(key, value, value != null && isAbsent, sessionOf(invocation).values());
       ofKey.add(write);
+      writeCount++;
       underWay.put(invocation.id(), write);
     }
   }
@@ -187,5 +189,11 @@ public final class CausalityInspector implements HistoryObserver {
       eldest.next();
       eldest.remove();
     }
+  }
+
+  /** Estimated heap of the writes that it remembers. */
+  public long estimatedBytes() {
+    return (keys.size() + sessions.size()) * 500L
+        + Math.min(writeCount, (long) keys.size() * FINDABLE_PER_KEY) * 300;
   }
 }

@@ -181,4 +181,11 @@ public final class CheckSuite implements HistoryObserver {
   private Findings of(CheckKind kind) {
     return Objects.requireNonNull(findings.get(kind));
   }
+
+  /** Estimated heap of the history of all checkers. */
+  public long estimatedBytes() {
+    return log.estimatedBytes()
+        + checkers.stream().mapToLong(Checker::estimatedBytes).sum()
+        + (consensus == null ? 0 : consensus.estimatedBytes());
+  }
 }

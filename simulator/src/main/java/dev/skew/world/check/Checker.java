@@ -10,4 +10,9 @@ interface Checker extends HistoryObserver {
 
   /** Draws the conclusions that need the store as it stands at the end of the run. */
   default void finish(long atNanos, StoreView store) {}
+
+  /** Estimated heap of its history, from counts. */
+  default long estimatedBytes() {
+    return 0;
+  }
 }

@@ -107,4 +107,9 @@ final class CommittedLog {
         "two entries were committed at index " + index,
         node + " has one of term " + term + ", the first was of term " + entries.get(index, TERM));
   }
+
+  /** Estimated heap of entries and request ids. */
+  long estimatedBytes() {
+    return entries.estimatedBytes() + requests.estimatedBytes();
+  }
 }

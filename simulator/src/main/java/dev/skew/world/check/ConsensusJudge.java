@@ -240,4 +240,13 @@ final class ConsensusJudge {
     long kept = entries.first();
     rivals.keySet().removeIf(index -> index < kept);
   }
+
+  /** Estimated heap of the log windows. */
+  long estimatedBytes() {
+    long bytes = committed.estimatedBytes() + entries.estimatedBytes() + rivals.size() * 250L;
+    for (MemberMemory member : members) {
+      bytes += member == null ? 0 : member.terms.estimatedBytes();
+    }
+    return bytes;
+  }
 }

@@ -86,4 +86,9 @@ final class EntryWindow {
   private int place(long index) {
     return (int) (index & capacity - 1) * width;
   }
+
+  /** Estimated heap of the ring. */
+  long estimatedBytes() {
+    return (long) Long.BYTES * numbers.length;
+  }
 }

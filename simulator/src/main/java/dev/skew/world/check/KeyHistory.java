@@ -21,6 +21,7 @@ final class KeyHistory {
   private final KeyLinearizer linearizer;
   private final ArrayDeque<Call> recent = new ArrayDeque<>();
   private long events;
+  private long reportedBytes;
 
   KeyHistory(String key, int budget) {
     this(key, budget, List.of(KeyLinearizer.ABSENT));
@@ -124,5 +125,20 @@ final class KeyHistory {
       }
     }
     return values.get(values.size() - 1);
+  }
+
+  /** Estimated heap of recent operations and the search state. */
+  long estimatedBytes() {
+    return 600
+        + recent.size() * 250L
+        + linearizer.slotCount() * 200L
+        + linearizer.configurationCount() * 100L;
+  }
+
+  /** The change of {@link #estimatedBytes} since the last call. */
+  long takeGrowthBytes() {
+    long before = reportedBytes;
+    reportedBytes = estimatedBytes();
+    return reportedBytes - before;
   }
 }

@@ -473,4 +473,8 @@ final class KeyLinearizer {
       return new Placement(configuration.take(write), sighting);
     }
   }
+
+  int slotCount() {
+    return open.size();
+  }
 }

@@ -30,6 +30,7 @@ final class Linearizability implements Checker {
   private final Map<String, KeyHistory> keys = new HashMap<>();
   private final SequenceMap<List<Part>> underWay = new SequenceMap<>();
   private final Map<Long, List<Part>> givenUp = new LinkedHashMap<>();
+  private long keyBytes;
 
   /** What an operation does to one of its keys. */
   private record Part(KeyHistory key, Call call) {}
@@ -73,6 +74,7 @@ final class Linearizability implements Checker {
         report(part, completion);
       }
       noteUndecided(part.key);
+      keyBytes += part.key.takeGrowthBytes();
     }
     if (completion.outcome() == Outcome.UNKNOWN && invocation.operation().isWrite()) {
       if (givenUp.size() == GIVEN_UP) {
@@ -128,5 +130,10 @@ final class Linearizability implements Checker {
             : "";
     findings.violation(
         completion.atNanos(), "no order explains " + what + " on " + part.key.key, evidence);
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return keyBytes + givenUp.size() * 250L;
   }
 }

@@ -101,4 +101,9 @@ final class RecentMap {
       return place;
     }
   }
+
+  /** Estimated heap of both tables. */
+  long estimatedBytes() {
+    return 2L * Long.BYTES * (young.digests.length + old.digests.length);
+  }
 }

@@ -56,6 +56,7 @@ final class SessionJudge implements Checker {
   private final Promises promises;
   private final Map<NodeId, List<SessionMemory>> sessions = new LinkedHashMap<>();
   private final SequenceMap<Reading> underWay = new SequenceMap<>();
+  private long sessionBytes;
 
   /**
    * @param isRegister whether a deletion removes whatever is there; otherwise it may leave versions
@@ -242,7 +243,7 @@ final class SessionJudge implements Checker {
       sessions.put(invocation.client(), ofClient);
     }
     while (ofClient.size() <= invocation.session()) {
-      ofClient.add(new SessionMemory());
+      ofClient.add(new SessionMemory(bytes -> sessionBytes += bytes));
     }
     return ofClient.get(invocation.session());
   }
@@ -255,5 +256,10 @@ final class SessionJudge implements Checker {
           detail + ", " + writes.key,
           missed + "\n" + Stories.line(invocation, completion));
     }
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return sessionBytes;
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ final class SessionMemory {
   private static final int CAUSES = 8;
 
   private static final int SUPERSEDED = 4;
+  private static final int KEY_BYTES = 250;
 
   private static final @Nullable Replaced[] NONE = {};
 
@@ -80,17 +82,28 @@ final class SessionMemory {
   private final KnownWrite[] causes = new KnownWrite[CAUSES];
   private final WriteLog.OfKey[] causeKeys = new WriteLog.OfKey[CAUSES];
   private final long[] causeNanos = new long[CAUSES];
+  private final LongConsumer onGrowth;
   private int causeCount;
   private int oldest; // of the causes
+
+  /**
+   * @param onGrowth receives the estimated bytes by which this grows
+   */
+  SessionMemory(LongConsumer onGrowth) {
+    this.onGrowth = onGrowth;
+  }
 
   @SuppressWarnings("ReferenceEquality") // a log has one object a key
   OfKey of(WriteLog.OfKey key) {
     int place = key.number & KEYS - 1;
     if (place >= keys.length) {
+      int before = keys.length;
       keys = Arrays.copyOf(keys, 2 * Integer.highestOneBit(place));
+      onGrowth.accept(4L * (keys.length - before));
     }
     OfKey known = keys[place];
     if (known == null || known.key != key) {
+      onGrowth.accept(known == null ? KEY_BYTES : 0);
       known = new OfKey(key);
       keys[place] = known;
     }

@@ -106,6 +106,7 @@ final class WriteLog implements HistoryObserver {
   private @Nullable String latestKey;
   private final SequenceMap<List<KnownWrite>> underWay = new SequenceMap<>();
   private final RecentMap digests = new RecentMap(DIGESTS);
+  private long wholeCount;
 
   /** The writes of a key, none at first. */
   @SuppressWarnings("ReferenceEquality") // several judges ask in turn for one operation's key
@@ -193,6 +194,7 @@ final class WriteLog implements HistoryObserver {
       answer(write, completion);
       write.acknowledged = completion.outcome() == Outcome.OK;
       writes.answered.add(write);
+      wholeCount++;
       if (writes.answered.size() > WHOLE_PER_KEY) {
         shorten(writes, writes.answered.remove());
       }
@@ -250,6 +252,7 @@ final class WriteLog implements HistoryObserver {
   }
 
   private void shorten(OfKey writes, KnownWrite write) {
+    wholeCount--;
     write.causes = KnownWrite.NONE;
     writes.remove(write);
     if (!write.isDeletion) {
@@ -284,5 +287,10 @@ final class WriteLog implements HistoryObserver {
       hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
     }
     return hash;
+  }
+
+  /** Estimated heap of keys, writes and digests. */
+  long estimatedBytes() {
+    return keys.size() * 400L + wholeCount * 190 + digests.estimatedBytes();
   }
 }

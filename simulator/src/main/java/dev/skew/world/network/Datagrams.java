@@ -33,6 +33,7 @@ final class Datagrams implements EventTarget {
     }
     if (hasCopy) {
       link.trouble().duplicatedDatagrams++;
+      post.inFlight++;
       schedule(copyNanos, isCopyDamaged, delivery);
     }
   }

@@ -26,6 +26,7 @@ final class Fabric {
   private @Nullable Host[] hosts = new Host[8];
   private @Nullable Link[] @Nullable [] links = new @Nullable Link[8] @Nullable [];
   private int hostCount;
+  private long linkCount;
 
   private LinkProfile defaultProfile;
   private final Map<RegionPair, LinkProfile> regionProfiles = new HashMap<>();
@@ -109,6 +110,7 @@ final class Fabric {
     }
     Link link = new Link(seed, from.site, to.site, profile(from.site, to.site));
     row[target] = link;
+    linkCount++;
     if (source != target && !(overlays.isEmpty() && partitions.isEmpty())) {
       overlays.forEach(
           (id, overlay) -> {
@@ -313,5 +315,11 @@ final class Fabric {
       }
     }
     return members.stream().map(host -> host.site.node()).sorted().toList();
+  }
+
+  /** Estimated heap of the links that were used. */
+  long estimatedBytes() {
+    long linkBytes = overlays.isEmpty() ? 120 : 360;
+    return 4L * hosts.length * hostCount + linkCount * linkBytes;
   }
 }

@@ -19,6 +19,11 @@ final class Post {
   /** Of connections made from now on. */
   CongestionControl congestionControl = CongestionControl.CUBIC;
 
+  /** Messages that were sent and neither delivered nor dropped yet. */
+  long inFlight;
+
+  long laneCount;
+
   private final Trace trace;
 
   /** A message that could not leave its node, on its way back to the sender's endpoint. */
@@ -43,6 +48,7 @@ final class Post {
       return;
     }
     link.receivedMessages++;
+    inFlight--;
     link.receivedBytes += delivery.message().sizeBytes();
     trace.record(delivery);
     endpoint.onMessage(delivery.from(), delivery.channel(), delivery.message());
@@ -50,6 +56,7 @@ final class Post {
 
   void drop(MessageDelivered delivery, DropReason reason) {
     fabric.link(delivery.from(), delivery.to()).trouble().droppedMessages++;
+    inFlight--;
     trace.record(
         new MessageDropped(
             delivery.from(), delivery.to(), delivery.channel(), delivery.message(), reason));

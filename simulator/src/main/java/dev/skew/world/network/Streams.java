@@ -35,6 +35,7 @@ final class Streams {
     Lane lane = link.lane(channel);
     if (lane == null) {
       lane = new Lane(this, link, channel);
+      post.laneCount++;
       link.addLane(lane);
     }
     return lane;

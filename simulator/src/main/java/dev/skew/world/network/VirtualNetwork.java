@@ -103,6 +103,7 @@ public final class VirtualNetwork {
   public void send(NodeId from, NodeId to, Channel channel, WireMessage message) {
     Link link = fabric.link(from, to);
     link.sentMessages++;
+    post.inFlight++;
     link.sentBytes += message.sizeBytes();
     MessageDelivered delivery = new MessageDelivered(from, to, channel, message, queue.nowNanos());
     if (!fabric.host(from).running) {
@@ -275,5 +276,10 @@ public final class VirtualNetwork {
         out == null ? 0 : out.sentBytes(),
         in == null ? 0 : in.receivedBytes(),
         lane == null ? 0 : lane.roundTripNanos());
+  }
+
+  /** Estimated heap of links, connections and messages in flight. */
+  public long estimatedBytes() {
+    return fabric.estimatedBytes() + post.laneCount * 400 + post.inFlight * 350;
   }
 }

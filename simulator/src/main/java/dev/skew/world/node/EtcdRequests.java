@@ -458,4 +458,9 @@ final class EtcdRequests {
       fail(rpc, client, request, Outcome.FAILED, DROPPED);
     }
   }
+
+  /** Estimated heap of the unanswered requests. */
+  long estimatedBytes() {
+    return (pending.size() + proposals.size()) * 250L;
+  }
 }

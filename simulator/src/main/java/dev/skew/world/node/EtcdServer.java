@@ -468,4 +468,10 @@ public final class EtcdServer implements NodeProcess {
   private long monotonicNanos() {
     return context.clock().monotonicNanos(context.nowNanos());
   }
+
+  @Override
+  public long estimatedBytes() {
+    long entries = state.log().lastIndex() - state.log().firstIndex() + 1;
+    return store.estimatedBytes() + requests.estimatedBytes() + entries * 20;
+  }
 }

@@ -51,4 +51,9 @@ public final class EtcdSoftware implements ServerSoftware {
   public WalDisk<RaftWal.LogRecord> disk() {
     return disk;
   }
+
+  @Override
+  public long estimatedBytes() {
+    return wal.estimatedBytes();
+  }
 }

@@ -120,4 +120,9 @@ final class KvStore {
   private Applied done(List<String> values) {
     return new Applied(Outcome.OK, values, revision, "");
   }
+
+  /** Estimated heap of the keys and their copy in a snapshot. */
+  long estimatedBytes() {
+    return keys.size() * 160L;
+  }
 }

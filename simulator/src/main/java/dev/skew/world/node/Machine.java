@@ -410,4 +410,9 @@ final class Machine implements NodeContext {
       machine.onEvent(new NodeActor.Unreachable(peer, channel));
     }
   }
+
+  /** Estimated heap of the input queue and the set of peers. */
+  long estimatedBytes() {
+    return backlog.size() * 250L + connected.size() * 48L;
+  }
 }

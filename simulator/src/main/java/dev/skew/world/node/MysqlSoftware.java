@@ -40,4 +40,14 @@ public final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> 
   public WalDisk<Long> disk() {
     return disk;
   }
+
+  /** The server, whose durable state can be read also while its process is down. */
+  public MysqlNode node() {
+    return current == null ? first : current;
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return node().estimatedBytes();
+  }
 }

@@ -117,4 +117,10 @@ public final class NodeHandle {
   void countOverload() {
     overloadDrops++;
   }
+
+  /** Estimated heap of the machine and its process. */
+  public long estimatedBytes() {
+    return (machine == null ? 0 : machine.estimatedBytes())
+        + (process == null ? 0 : process.estimatedBytes());
+  }
 }

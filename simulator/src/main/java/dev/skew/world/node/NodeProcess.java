@@ -25,4 +25,9 @@ public interface NodeProcess {
 
   /** A message to a peer found no connection and was given up. */
   void onUnreachable(NodeId peer, Channel channel);
+
+  /** Estimated heap of the state that a crash discards, from counts. */
+  default long estimatedBytes() {
+    return 0;
+  }
 }

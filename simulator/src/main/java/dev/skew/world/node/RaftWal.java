@@ -201,4 +201,9 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
       tail.clear();
     }
   }
+
+  /** Estimated heap of the entries, which members share. */
+  long estimatedBytes() {
+    return (entries.size() + superseded.size()) * 100L;
+  }
 }

@@ -12,4 +12,9 @@ public interface ServerSoftware {
 
   /** The disk, which faults reach. */
   WalDisk<?> disk();
+
+  /** Estimated heap of the state that the installation holds, from counts. */
+  default long estimatedBytes() {
+    return 0;
+  }
 }

@@ -98,4 +98,9 @@ public final class ServiceServer implements NodeProcess {
       context.trace(noted.event());
     }
   }
+
+  @Override
+  public long estimatedBytes() {
+    return node.estimatedBytes();
+  }
 }

@@ -69,4 +69,9 @@ public final class ServiceSoftware implements ServerSoftware {
       server.configure(now);
     }
   }
+
+  @Override
+  public long estimatedBytes() {
+    return ledger.estimatedBytes();
+  }
 }

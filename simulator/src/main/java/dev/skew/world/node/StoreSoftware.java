@@ -78,4 +78,9 @@ public final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> 
   public StoreNode node() {
     return node;
   }
+
+  @Override
+  public long estimatedBytes() {
+    return node.estimatedBytes();
+  }
 }

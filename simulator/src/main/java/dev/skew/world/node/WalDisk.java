@@ -187,4 +187,9 @@ public final class WalDisk<R> {
       image.onDurable(dirty.removeFirst().record());
     }
   }
+
+  /** Estimated heap of the writes that are not synced. */
+  public long estimatedBytes() {
+    return (dirty.size() + stuck.size()) * 100L;
+  }
 }

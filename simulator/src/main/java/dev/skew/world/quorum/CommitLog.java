@@ -241,4 +241,9 @@ final class CommitLog {
       table.put(key, row);
     }
   }
+
+  /** Estimated heap of durable and unsynced records. */
+  long estimatedBytes() {
+    return rows.size() * 100L + hints.size() * 450L + (unsynced.size() + waiting.size()) * 150L;
+  }
 }

@@ -388,4 +388,9 @@ final class ReadCoordinator {
     }
     mendUnlessOpen(read);
   }
+
+  /** Estimated heap of the reads in progress. */
+  long estimatedBytes() {
+    return reads.size() * 600L;
+  }
 }

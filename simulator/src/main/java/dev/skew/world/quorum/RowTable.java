@@ -18,6 +18,7 @@ final class RowTable {
   private final TreeMap<Integer, MerkleTree> trees = new TreeMap<>(); // by keyspace and range
   private final ArrayDeque<Entry> tombstones = new ArrayDeque<>();
   private final Map<String, Entry> conflicted = new LinkedHashMap<>();
+  private long siblingCount;
 
   RowTable(StoreContext context) {
     this.context = context;
@@ -69,7 +70,8 @@ final class RowTable {
    */
   Entry put(String key, Row row) {
     Entry entry = entries.get(key);
-    boolean wasConflicted = entry != null && entry.row.versionCount() > 1;
+    int versionsBefore = entry == null ? 0 : entry.row.versionCount();
+    boolean wasConflicted = versionsBefore > 1;
     if (entry == null) {
       entry = new Entry(context, this, key, row);
       entries.put(key, entry);
@@ -84,7 +86,9 @@ final class RowTable {
     if (row.isTombstone()) {
       tombstones.add(entry);
     }
-    boolean isConflicted = row.versionCount() > 1;
+    int versions = row.versionCount();
+    boolean isConflicted = versions > 1;
+    siblingCount += Math.max(1, versions) - Math.max(1, versionsBefore);
     if (isConflicted && !wasConflicted) {
       conflicted.put(key, entry);
     } else if (wasConflicted && !isConflicted) {
@@ -153,5 +157,14 @@ final class RowTable {
     int leaves = context.settings.repair().trees().leaves();
     return trees.computeIfAbsent(
         keyspace * context.ring.rangeCount() + range, unused -> new MerkleTree(leaves));
+  }
+
+  /** Estimated heap of rows, siblings and Merkle trees. */
+  long estimatedBytes() {
+    long treeBytes = 150 + 20L * context.settings.repair().trees().leaves();
+    return entries.size() * 220L
+        + siblingCount * 60
+        + tombstones.size() * 8L
+        + trees.size() * treeBytes;
   }
 }

@@ -451,4 +451,14 @@ public final class StoreNode {
           new StoreEvent.RowsUndecodable(context.self, context.ring.at(from), encoded.encoding()));
     }
   }
+
+  /** Estimated heap of rows, hints, requests in progress and the state of peers. */
+  public long estimatedBytes() {
+    return replica.table().estimatedBytes()
+        + log.estimatedBytes()
+        + reads.estimatedBytes()
+        + writes.estimatedBytes()
+        + forwards.size() * 250L
+        + context.ring.size() * 16L;
+  }
 }

@@ -417,4 +417,9 @@ final class WriteCoordinator {
     context.counters.increment(Counter.WRITES_FAILED);
     write.requester.fail(context, Outcome.FAILED, error);
   }
+
+  /** Estimated heap of the writes in progress. */
+  long estimatedBytes() {
+    return writes.size() * 600L;
+  }
 }

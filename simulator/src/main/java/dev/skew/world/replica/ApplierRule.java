@@ -194,4 +194,8 @@ final class ApplierRule {
     attempt++;
     context.note(new ReplicaEvent.ThreadStopped(context.self, ReplicaThread.SQL, error));
   }
+
+  int relayLogSize() {
+    return relay.size();
+  }
 }

@@ -133,4 +133,9 @@ final class BinaryLog {
     each.next();
     return each.next().firstIndex;
   }
+
+  /** How many transactions are in memory. */
+  int size() {
+    return transactions.size();
+  }
 }

@@ -200,4 +200,9 @@ final class CommitRule {
     }
     return state.table.has(key);
   }
+
+  /** Estimated heap of the commits that wait for the disk. */
+  long estimatedBytes() {
+    return (pending.size() + vain.size()) * 150L;
+  }
 }

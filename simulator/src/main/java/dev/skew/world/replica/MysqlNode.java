@@ -357,4 +357,14 @@ public final class MysqlNode {
         receiver.lastError(),
         applier.lastError());
   }
+
+  /** Estimated heap of rows, logs and waiting requests. */
+  public long estimatedBytes() {
+    // Replicas share the transaction objects of their source.
+    long transactionBytes = state.source().isEmpty() ? 170 : 10;
+    return (state.log.size() + applier.relayLogSize()) * transactionBytes
+        + state.table.rows().size() * 100L
+        + commits.estimatedBytes()
+        + reads.estimatedBytes();
+  }
 }

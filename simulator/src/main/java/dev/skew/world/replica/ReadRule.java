@@ -63,4 +63,9 @@ final class ReadRule {
             state.committedIndex,
             ""));
   }
+
+  /** Estimated heap of the reads that wait for a position. */
+  long estimatedBytes() {
+    return waiting.size() * 250L;
+  }
 }

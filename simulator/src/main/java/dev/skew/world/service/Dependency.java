@@ -317,4 +317,9 @@ public final class Dependency {
       call.ended(this, status, outcome);
     }
   }
+
+  /** Estimated heap of the cache and the calls in flight. */
+  long estimatedBytes() {
+    return attempts.size() * 250L + cache.estimatedBytes();
+  }
 }

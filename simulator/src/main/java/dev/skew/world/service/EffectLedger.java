@@ -14,4 +14,9 @@ public final class EffectLedger {
   public void add(long request) {
     applied.set(Math.toIntExact(request));
   }
+
+  /** Estimated heap of one bit per request. */
+  public long estimatedBytes() {
+    return applied.size() / Byte.SIZE;
+  }
 }

@@ -74,4 +74,9 @@ public final class ReadCache {
       filled.put(request.key(), nowNanos);
     }
   }
+
+  /** Estimated heap of the entries. */
+  long estimatedBytes() {
+    return filled.size() * 80L;
+  }
 }

@@ -277,4 +277,10 @@ public final class ServiceNode {
       scheduleExtra(rate);
     }
   }
+
+  /** Estimated heap of queued and running requests, and caches. */
+  public long estimatedBytes() {
+    return (queueLength() + inHand()) * 400L
+        + dependencies.stream().mapToLong(Dependency::estimatedBytes).sum();
+  }
 }

@@ -11,6 +11,7 @@ public final class ClientCounters {
   private long retries;
   private long replies;
   private long timeoutNanos;
+  private long retainedBytes;
 
   /** Requests that asked for something for the first time. */
   public long firstAttempts() {
@@ -58,5 +59,15 @@ public final class ClientCounters {
 
   void onReply() {
     replies++;
+  }
+
+  /** Accounts for heap that the client has taken, or released if negative. */
+  void retain(long bytes) {
+    retainedBytes += bytes;
+  }
+
+  /** Estimated heap of causal contexts and timed-out requests. */
+  public long estimatedBytes() {
+    return retainedBytes;
   }
 }

@@ -17,6 +17,8 @@ final class ClientDriver {
   /** Late answers are recognised for the last so many requests that timed out. */
   private static final int REMEMBERED_TIMEOUTS = 10_000;
 
+  private static final int TIMEOUT_BYTES = 250;
+
   /** What even a refusal by this machine takes; without it a closed loop would stop the clock. */
   private static final long LOOPBACK_NANOS = 100_000;
 
@@ -147,6 +149,7 @@ final class ClientDriver {
     if (operation == null) {
       Invocation late = timedOut.remove(requestId);
       if (late != null) {
+        setup.counters().retain(-TIMEOUT_BYTES);
         setup.history().answeredLate(late, completion);
       }
       return;
@@ -239,7 +242,11 @@ final class ClientDriver {
     Session session = sessions[invocation.session()];
     switch (setup.profile().context()) {
       case NONE -> {}
-      case OF_KEY -> session.remember(invocation.operation().keys().get(0), context);
+      case OF_KEY -> {
+        long before = session.estimatedBytes();
+        session.remember(invocation.operation().keys().get(0), context);
+        setup.counters().retain(session.estimatedBytes() - before);
+      }
       case OF_SESSION -> session.rememberPosition(context);
     }
   }
@@ -297,6 +304,8 @@ final class ClientDriver {
   private void remember(PendingOperation operation) {
     if (timedOut.size() == REMEMBERED_TIMEOUTS) {
       timedOut.remove(timedOut.keySet().iterator().next());
+    } else {
+      setup.counters().retain(TIMEOUT_BYTES);
     }
     timedOut.put(operation.requestId, operation.invocation);
   }

@@ -51,4 +51,9 @@ final class Session {
       beginHandle = NONE;
     }
   }
+
+  /** Estimated heap of the causal contexts. */
+  long estimatedBytes() {
+    return contexts.size() * 140L;
+  }
 }
