@@ -2,6 +2,7 @@ package dev.skew.observe.log;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
+import dev.skew.world.quorum.StoreEvent;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
@@ -23,17 +24,16 @@ public final class EventLog implements TraceListener, HistoryObserver {
   /** Lines of a kind that are kept, unless told otherwise. */
   public static final int LINES_PER_KIND = 20_000;
 
-  /** Estimated heap of a line with its trace event. */
-  public static final int LINE_BYTES = 300;
-
   private record Numbered(long number, LogRecord line) {}
 
   private final SiteClocks clocks;
   private final int linesPerKind;
   private final SortedMap<String, ArrayDeque<Numbered>> kinds = new TreeMap<>();
   private final SortedMap<String, Long> dropped = new TreeMap<>();
+  private final SortedMap<String, Long> droppedByNode = new TreeMap<>();
   private Consumer<LogRecord> follower = line -> {};
   private long count;
+  private long bytes;
 
   public EventLog(SiteClocks clocks) {
     this(clocks, LINES_PER_KIND);
@@ -63,12 +63,15 @@ public final class EventLog implements TraceListener, HistoryObserver {
   private void add(long atNanos, LogLine line) {
     ArrayDeque<Numbered> lines = kinds.computeIfAbsent(line.kind(), kind -> new ArrayDeque<>());
     if (lines.size() == linesPerKind) {
-      lines.removeFirst();
+      LogRecord oldest = lines.removeFirst().line();
+      bytes -= bytesOf(oldest);
+      droppedByNode.merge(oldest.node(), 1L, Long::sum);
       dropped.merge(line.kind(), 1L, Long::sum);
     }
     LogRecord logged =
         new LogRecord(clocks.nanosOn(line.node(), atNanos), clocks.rightNanos(atNanos), line);
     lines.addLast(new Numbered(count++, logged));
+    bytes += bytesOf(logged);
     follower.accept(logged);
   }
 
@@ -92,6 +95,18 @@ public final class EventLog implements TraceListener, HistoryObserver {
 
   /** Estimated heap of the lines. */
   public long estimatedBytes() {
-    return kinds.values().stream().mapToLong(ArrayDeque::size).sum() * LINE_BYTES;
+    return bytes;
+  }
+
+  /** Estimated heap of a line with its trace event. */
+  public static long bytesOf(LogRecord logged) {
+    return logged.line().event() instanceof StoreEvent.ConflictDetected conflict
+        ? 300 + 28L * conflict.valueHashes().size()
+        : 250;
+  }
+
+  /** How many lines of a node were dropped. */
+  public long droppedOf(String node) {
+    return droppedByNode.getOrDefault(node, 0L);
   }
 }

@@ -37,14 +37,18 @@ final class ConflictTable implements Table {
   /** A conflict, from its beginning to its end. */
   private static final class Conflict {
 
-    final ConflictDetected detected;
+    final String key;
+    final String node;
+    final long[] valueHashes;
     final long detectedNanos;
     long resolvedNanos;
     ConflictMerged.@Nullable By resolvedBy;
     @Nullable String ticket;
 
     Conflict(ConflictDetected detected, long detectedNanos) {
-      this.detected = detected;
+      this.key = detected.key();
+      this.node = detected.node().name();
+      this.valueHashes = detected.valueHashes().stream().mapToLong(Long::longValue).toArray();
       this.detectedNanos = detectedNanos;
     }
   }
@@ -61,12 +65,24 @@ final class ConflictTable implements Table {
 
   void onDetected(long atNanos, ConflictDetected detected) {
     if (conflicts.size() == CONFLICTS_MAX) {
-      droppedRows += conflicts.removeFirst().detected.valueHashes().size();
+      dropOldest();
     }
     Conflict conflict = new Conflict(detected, clocks.rightNanos(atNanos));
     conflicts.addLast(conflict);
     writtenRows += detected.valueHashes().size();
     open.computeIfAbsent(detected.key(), key -> new ArrayList<>()).add(conflict);
+  }
+
+  private void dropOldest() {
+    Conflict oldest = conflicts.removeFirst();
+    droppedRows += oldest.valueHashes.length;
+    if (oldest.resolvedBy == null) {
+      List<Conflict> ofKey = openOf(oldest.key);
+      ofKey.remove(0);
+      if (ofKey.isEmpty()) {
+        open.remove(oldest.key);
+      }
+    }
   }
 
   void onQueued(ConflictQueued queued) {
@@ -100,9 +116,9 @@ final class ConflictTable implements Table {
   public void writeTo(RowSink sink) {
     for (Conflict conflict : conflicts) {
       long version = 0;
-      for (long hash : conflict.detected.valueHashes()) {
-        WrittenValue.hashTo(sink.text(conflict.detected.key()).number(++version), hash);
-        sink.text(conflict.detected.node().name()).time(conflict.detectedNanos);
+      for (long hash : conflict.valueHashes) {
+        WrittenValue.hashTo(sink.text(conflict.key).number(++version), hash);
+        sink.text(conflict.node).time(conflict.detectedNanos);
         end(conflict, sink);
       }
     }
@@ -118,6 +134,6 @@ final class ConflictTable implements Table {
 
   @Override
   public long estimatedBytes() {
-    return conflicts.size() * 200L + (writtenRows - droppedRows) * 30 + open.size() * 120L;
+    return conflicts.size() * 80L + (writtenRows - droppedRows) * 8 + open.size() * 120L;
   }
 }

@@ -3,21 +3,22 @@ package dev.skew.observe.table;
 import static dev.skew.kernel.Checks.check;
 
 import dev.skew.observe.table.TableSchema.Column;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of the latest rows, column by column: eight bytes for a value, and a reference for a
- * text. It grows as it is filled, up to its limit; then each row takes the place of the oldest.
+ * A table of the latest rows, column by column. Rows collect in a buffer, which is compressed into
+ * an immutable block when it is full. Copies share the blocks.
  */
 final class RowStore implements Table, RowSink {
 
-  /** Of ten columns these are 40 MB. */
   static final int ROWS_MAX = 500_000;
 
-  private static final int ROWS_MIN = 256;
+  private static final int ROWS_MIN = 16;
+  private static final int BLOCK_ROWS = 2_048;
 
   /** Stands for no value; as a real number it is the zero that is negative, which is never kept. */
   private static final long NONE = Long.MIN_VALUE;
@@ -27,6 +28,12 @@ final class RowStore implements Table, RowSink {
   private final int rowsMax;
   private final long[][] values;
   private final List<@Nullable String[]> texts = new ArrayList<>();
+  private final ArrayDeque<List<PackedColumn>> blocks = new ArrayDeque<>();
+  private long blockBytes;
+
+  /** Rows that the table which this is a copy of had dropped already. */
+  private long droppedBefore;
+
   private int capacity;
   private long written;
   private int column;
@@ -41,13 +48,27 @@ final class RowStore implements Table, RowSink {
     this.rowsMax = rowsMax;
     this.values = new long[columns.size()][0];
     columns.forEach(each -> texts.add(new @Nullable String[0]));
-    grow(Math.min(ROWS_MIN, rowsMax));
+    grow(ROWS_MIN);
   }
 
   /** What a table holds now, for whoever asks it while the other is written to. */
   static Table copyOf(Table table) {
+    if (table instanceof RowStore store) {
+      return store.copy();
+    }
     RowStore copy = new RowStore(table.schema());
     table.writeTo(copy);
+    copy.droppedBefore = table.dropped();
+    return copy;
+  }
+
+  private RowStore copy() {
+    RowStore copy = new RowStore(schema, rowsMax);
+    writeBuffer(0, place(written), copy);
+    copy.blocks.addAll(blocks);
+    copy.blockBytes = blockBytes;
+    copy.written = written;
+    copy.droppedBefore = droppedBefore;
     return copy;
   }
 
@@ -114,14 +135,35 @@ final class RowStore implements Table, RowSink {
     check(column == columns.size(), "%s: a row of %d values", schema.name(), column);
     column = 0;
     written++;
-    if (written == capacity && capacity < rowsMax) {
-      grow(Math.min(rowsMax, capacity * 2));
+    if (place(written) == 0) {
+      seal();
+    } else if (written == capacity) {
+      grow(capacity * 2);
     }
   }
 
-  /** Rows only go round once the store has all the room that it may have. */
-  private int place(long row) {
-    return (int) (row % capacity);
+  private void seal() {
+    List<PackedColumn> block = new ArrayList<>(columns.size());
+    for (int i = 0; i < columns.size(); i++) {
+      block.add(
+          columns.get(i).type() == TableSchema.Type.TEXT
+              ? PackedColumn.ofTexts(texts.get(i), BLOCK_ROWS)
+              : PackedColumn.ofNumbers(values[i], BLOCK_ROWS));
+    }
+    blocks.addLast(block);
+    blockBytes += bytesOf(block);
+    if ((blocks.size() - 1L) * BLOCK_ROWS >= rowsMax) {
+      blockBytes -= bytesOf(blocks.removeFirst());
+    }
+  }
+
+  private static long bytesOf(List<PackedColumn> block) {
+    return block.stream().mapToLong(PackedColumn::estimatedBytes).sum();
+  }
+
+  /** The position of a row in the buffer. */
+  private static int place(long row) {
+    return (int) (row % BLOCK_ROWS);
   }
 
   @Override
@@ -131,14 +173,36 @@ final class RowStore implements Table, RowSink {
 
   @Override
   public long dropped() {
-    return Math.max(0, written - capacity);
+    return droppedBefore + Math.max(0, written - rowsMax);
   }
 
   @Override
   public void writeTo(RowSink sink) {
-    for (long row = dropped(); row < written; row++) {
+    int expired = Math.max(0, blocks.size() * BLOCK_ROWS + place(written) - rowsMax);
+    for (List<PackedColumn> block : blocks) {
+      unpack(block).writeBuffer(expired, BLOCK_ROWS, sink);
+      expired = Math.max(0, expired - BLOCK_ROWS);
+    }
+    writeBuffer(expired, place(written), sink);
+  }
+
+  /** A store whose buffer holds the rows of a block. */
+  private RowStore unpack(List<PackedColumn> block) {
+    RowStore rows = new RowStore(schema);
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).type() == TableSchema.Type.TEXT) {
+        rows.texts.set(i, block.get(i).texts());
+      } else {
+        rows.values[i] = block.get(i).numbers();
+      }
+    }
+    return rows;
+  }
+
+  private void writeBuffer(int from, int to, RowSink sink) {
+    for (int row = from; row < to; row++) {
       for (int i = 0; i < columns.size(); i++) {
-        write(columns.get(i).type(), i, place(row), sink);
+        write(columns.get(i).type(), i, row, sink);
       }
       sink.endRow();
     }
@@ -165,6 +229,6 @@ final class RowStore implements Table, RowSink {
 
   @Override
   public long estimatedBytes() {
-    return 8L * capacity * columns.size();
+    return blockBytes + 8L * capacity * columns.size();
   }
 }

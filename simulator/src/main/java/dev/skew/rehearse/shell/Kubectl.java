@@ -143,6 +143,11 @@ final class Kubectl implements Tool {
                   each.line().message(),
                   each.line().fields()));
     }
+    long dropped = hosts.premises().droppedLogLines(pod.id().name());
+    if (dropped > 0) {
+      String hint = "hint: " + dropped + " older lines of this pod are no longer retained\n";
+      return Turn.done(ShellAnswer.of(out.toString()).withHints(hint));
+    }
     return Turn.print(out.toString());
   }
 

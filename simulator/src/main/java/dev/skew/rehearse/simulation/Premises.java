@@ -87,4 +87,9 @@ public final class Premises {
   public List<LogRecord> log() {
     return tables.events().records();
   }
+
+  /** How many lines of a node are no longer in {@link #log}. */
+  public long droppedLogLines(String node) {
+    return tables.events().droppedOf(node);
+  }
 }

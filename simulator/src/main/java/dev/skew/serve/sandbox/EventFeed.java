@@ -89,7 +89,8 @@ public final class EventFeed {
       boolean isLast,
       CompletionStage<Void> more) {}
 
-  private final @Nullable Entry[] ring = new @Nullable Entry[CAPACITY];
+  private final List<Entry> ring = new ArrayList<>();
+  private long bytes;
   private long count;
   private long published;
   private boolean isEnded;
@@ -105,7 +106,13 @@ public final class EventFeed {
   }
 
   private void put(Entry entry) {
-    ring[(int) (count++ % CAPACITY)] = entry;
+    if (count < CAPACITY) {
+      ring.add(entry);
+    } else {
+      bytes -= bytesOf(ring.set((int) (count % CAPACITY), entry));
+    }
+    bytes += bytesOf(entry);
+    count++;
     newest = entry.place();
   }
 
@@ -200,15 +207,15 @@ public final class EventFeed {
   }
 
   private Entry entry(long number) {
-    Entry entry = ring[(int) (number % CAPACITY)];
-    if (entry == null) {
-      throw new IllegalStateException("no event " + number + " of " + count);
-    }
-    return entry;
+    return ring.get((int) (number % CAPACITY));
+  }
+
+  private static long bytesOf(Entry entry) {
+    return 60 + (entry.line() == null ? 0 : EventLog.bytesOf(entry.line()));
   }
 
   /** Estimated heap of the entries, some of whose lines the event log holds as well. */
   synchronized long estimatedBytes() {
-    return Math.min(count, CAPACITY) * EventLog.LINE_BYTES;
+    return bytes;
   }
 }
