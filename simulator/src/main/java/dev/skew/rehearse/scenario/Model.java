@@ -1,5 +1,7 @@
 package dev.skew.rehearse.scenario;
 
+import static dev.skew.rehearse.scenario.RetentionSettings.UNLIMITED;
+
 import dev.skew.kernel.TraceHashing;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
@@ -14,8 +16,12 @@ import java.util.List;
  * the rows of the frozen models. Other code reads settings and never compares versions.
  */
 public enum Model {
-  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/rules/", standardMachinery()),
-  V2(2, TraceHashing.CODES, RulePack.DIRECTORY, standardMachinery());
+  V1(
+      1,
+      TraceHashing.RELEASED_TEXT,
+      "/models/1/rules/",
+      standardMachinery(new RetentionSettings(1 << 20, UNLIMITED, UNLIMITED, UNLIMITED))),
+  V2(2, TraceHashing.CODES, RulePack.DIRECTORY, standardMachinery(RetentionSettings.DEFAULT));
 
   /** The model of new runs, and the only one that may still change. */
   public static final Model DEFAULT = V2;
@@ -37,7 +43,7 @@ public enum Model {
     this.machinery = machinery;
   }
 
-  private static Machinery standardMachinery() {
+  private static Machinery standardMachinery(RetentionSettings retention) {
     return new Machinery(
         ConsensusSettings.DEFAULT,
         StoreSettings.DEFAULT,
@@ -45,7 +51,8 @@ public enum Model {
         ClockSettings.DEFAULT,
         LinkSettings.DEFAULT,
         NodeSettings.DEFAULT,
-        ServiceTable.standard());
+        ServiceTable.standard(),
+        retention);
   }
 
   /**

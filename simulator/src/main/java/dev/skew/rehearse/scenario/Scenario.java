@@ -90,5 +90,27 @@ public record Scenario(
       ClockSettings clocks,
       LinkSettings links,
       NodeSettings nodes,
-      CallGraph services) {}
+      CallGraph services,
+      RetentionSettings retention) {
+
+    /** With the retention of model 1, which had no such settings. */
+    public Machinery(
+        ConsensusSettings consensus,
+        StoreSettings store,
+        ReplicationSettings replication,
+        ClockSettings clocks,
+        LinkSettings links,
+        NodeSettings nodes,
+        CallGraph services) {
+      this(
+          consensus,
+          store,
+          replication,
+          clocks,
+          links,
+          nodes,
+          services,
+          Model.UNVERSIONED.machinery().retention());
+    }
+  }
 }

@@ -72,6 +72,12 @@ final class ScenarioTable {
       machinery("nodes", MachineTables.NODES, Machinery::nodes, "What the machines are like.");
   private static final Field<Scenario, CallGraph> SERVICES =
       machinery("services", ServiceTable.GRAPH, Machinery::services, "Which services there are.");
+  private static final Field<Scenario, RetentionSettings> RETENTION =
+      machinery(
+          "retention",
+          RetentionTable.RETENTION,
+          Machinery::retention,
+          "How much history a run keeps.");
   private static final Field<Scenario, List<Workload>> WORKLOADS =
       Field.of(
           "workloads",
@@ -120,6 +126,7 @@ final class ScenarioTable {
           .with(LINKS)
           .with(NODES)
           .with(SERVICES)
+          .with(RETENTION)
           .with(WORKLOADS)
           .with(TIMELINE)
           .with(REMEDIES)
@@ -171,7 +178,8 @@ final class ScenarioTable {
             values.get(CLOCKS),
             values.get(LINKS),
             values.get(NODES),
-            values.get(SERVICES)),
+            values.get(SERVICES),
+            values.get(RETENTION)),
         values.get(WORKLOADS),
         values.get(TIMELINE),
         values.get(REMEDIES),

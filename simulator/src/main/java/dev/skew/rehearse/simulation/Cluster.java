@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.network.VirtualNetwork;
 import dev.skew.world.node.EtcdServer;
+import dev.skew.world.node.MysqlSoftware;
 import dev.skew.world.node.NodeActor;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
@@ -327,5 +328,16 @@ public final class Cluster {
       bytes += history.inFlightCount() * 700;
     }
     return bytes + (replication == null ? 0 : replication.estimatedBytes());
+  }
+
+  /** Frees what all MySQL servers have executed, except the latest transactions. */
+  void compactReplication(int keep) {
+    if (replication != null && replication.isCompactionDue()) {
+      replication.compact(
+          replication.members().stream()
+              .map(member -> ((MysqlSoftware) software(member)).node())
+              .toList(),
+          keep);
+    }
   }
 }

@@ -40,6 +40,13 @@ final class Criteria {
       boolean faulty, boolean inForce, double seconds, double unwellSeconds, boolean remedied) {}
 
   static Criterion dataLoss(Loss loss) {
+    return dataLoss(loss, false);
+  }
+
+  /**
+   * @param isBeyondRetention whether dropped history may hide a loss
+   */
+  static Criterion dataLoss(Loss loss, boolean isBeyondRetention) {
     double share = loss.acknowledged() == 0 ? 0 : (double) loss.lost() / loss.acknowledged();
     Map<String, Number> figures = new LinkedHashMap<>();
     figures.put("acknowledged", loss.acknowledged());
@@ -60,7 +67,7 @@ final class Criteria {
     } else if (loss.acknowledged() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "no store acknowledged a write";
-    } else if (loss.lost() == 0 && loss.unjudged() == loss.acknowledged()) {
+    } else if (loss.lost() == 0 && (isBeyondRetention || loss.unjudged() == loss.acknowledged())) {
       judgement = Judgement.NOT_APPLICABLE;
     }
     return new Criterion("no-data-loss", "no permanent data loss", judgement, detail, figures);

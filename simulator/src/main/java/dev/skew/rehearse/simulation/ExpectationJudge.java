@@ -33,6 +33,12 @@ final class ExpectationJudge {
   private boolean everHeld;
   private boolean everFailed;
 
+  /** Why the last value could not be compared; empty if it could. */
+  private String undecidedAtEnd = "";
+
+  /** The same for any of the values that were sampled. */
+  private String undecidedSample = "";
+
   /** The first number that settled what is expected of some time, or of all the time. */
   private double decisive;
 
@@ -116,6 +122,11 @@ final class ExpectationJudge {
     Edge edge = expectation.span().edge();
     if (edge != Edge.END) {
       double now = measured(atNanos);
+      String doubt = doubtAbout(now, atNanos);
+      if (!doubt.isEmpty()) {
+        undecidedSample = doubt;
+        return;
+      }
       boolean holds = holds(now);
       if (edge == Edge.ANY ? holds && !everHeld : !holds && !everFailed) {
         decisive = now;
@@ -130,6 +141,7 @@ final class ExpectationJudge {
     if (!ended) {
       ended = true;
       value = measured(atNanos);
+      undecidedAtEnd = doubtAbout(value, atNanos);
     }
   }
 
@@ -158,6 +170,11 @@ final class ExpectationJudge {
     end(stoppedNanos);
     if (isKnownAtEndOnly()) {
       value = meter.value(stoppedNanos);
+      undecidedAtEnd = doubtAbout(value, stoppedNanos);
+    }
+    if (!undecided().isEmpty()) {
+      return new Report.ExpectationResult(
+          what, false, undecided(), stoppedNanos < endNanos ? Report.Scope.NO_SEED : scope);
     }
     boolean met =
         switch (expectation.span().edge()) {
@@ -170,6 +187,31 @@ final class ExpectationJudge {
     String detail =
         Double.isNaN(shown) ? meter.excuse() : (open ? "so far " : "was ") + show(shown);
     return new Report.ExpectationResult(what, met, detail, open ? Report.Scope.NO_SEED : scope);
+  }
+
+  private String undecided() {
+    return switch (expectation.span().edge()) {
+      case END -> undecidedAtEnd;
+      case ANY -> everHeld ? "" : undecidedSample;
+      case ALWAYS -> everFailed ? "" : undecidedSample;
+    };
+  }
+
+  /** Explains why dropped history leaves a comparison open; empty if it does not. */
+  private String doubtAbout(double measured, long atNanos) {
+    double low = measured;
+    double high = measured + meter.uncertainty();
+    double earlier = measure() == Measure.COMMIT_WAIT_GROWTH ? before.value(atNanos) : 0;
+    if (earlier > 0) {
+      low = measured * (earlier / (earlier + before.uncertainty()));
+      high = measured + meter.uncertainty() / earlier;
+    }
+    double threshold = condition().value();
+    boolean isOpen = holds(low) != holds(high) || (low < threshold && threshold < high);
+    return isOpen
+        ? "undecided: between %s and %s; raise the limits under retention for an exact value"
+            .formatted(show(low), show(high))
+        : "";
   }
 
   /** What was never looked at does not hold. */

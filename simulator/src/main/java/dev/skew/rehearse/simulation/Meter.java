@@ -54,6 +54,11 @@ interface Meter {
   /** What has been measured up to now: seconds, a share or a count as the measure's unit says. */
   double value(long atNanos);
 
+  /** By how much the true value may exceed {@link #value} because history was dropped. */
+  default double uncertainty() {
+    return 0;
+  }
+
   /** What a report says where there is no number, which {@link #value} tells by {@code NaN}. */
   default String excuse() {
     return "no data";

@@ -25,6 +25,7 @@ final class Meters {
   private final Watches watches;
   private final Verdicts verdicts;
   private final Supplier<List<Alarm>> alarms;
+  private final int exactSamples;
 
   /** What is followed anyway, whoever measures. */
   record Watches(
@@ -34,7 +35,13 @@ final class Meters {
       StormWatch storm,
       LieWatch lies) {}
 
-  Meters(Cluster cluster, Watches watches, Verdicts verdicts, Supplier<List<Alarm>> alarms) {
+  Meters(
+      Cluster cluster,
+      Watches watches,
+      Verdicts verdicts,
+      Supplier<List<Alarm>> alarms,
+      int exactSamples) {
+    this.exactSamples = exactSamples;
     this.cluster = cluster;
     this.watches = watches;
     this.verdicts = verdicts;
@@ -43,15 +50,14 @@ final class Meters {
 
   Meter of(Measure measure) {
     return switch (measure) {
-      case ACKNOWLEDGED_WRITES_LOST ->
-          judged(() -> verdicts.measure("acknowledged-writes", "lost"));
-      case DATA_LOSS -> judged(verdicts::dataLoss);
-      case PHANTOM_WRITES -> judged(() -> verdicts.violations("phantom-writes"));
-      case DUPLICATE_WRITES -> judged(() -> verdicts.violations("duplicate-writes"));
+      case ACKNOWLEDGED_WRITES_LOST -> lostWrites();
+      case DATA_LOSS -> lowerBound(verdicts::dataLoss, verdicts::dataLossBeyondRetention);
+      case PHANTOM_WRITES -> violations("phantom-writes");
+      case DUPLICATE_WRITES -> violations("duplicate-writes");
       case GHOST_WRITES -> new GhostMeter(cluster);
-      case CAUSALITY_VIOLATIONS -> judged(() -> verdicts.violations("causality"));
-      case STALE_READS -> judged(() -> verdicts.violations("read-your-writes"));
-      case BACKWARD_READS -> judged(() -> verdicts.violations("monotonic-reads"));
+      case CAUSALITY_VIOLATIONS -> violations("causality");
+      case STALE_READS -> violations("read-your-writes");
+      case BACKWARD_READS -> violations("monotonic-reads");
       case MINORITY_WRITES_SUCCEEDED -> minorityWritesSucceeded(watches.sides());
       case LEADERS_AT_ONCE -> ConsensusMeters.leadersAtOnce(watches.leadership());
       case SPLIT_BRAIN_TIME -> ConsensusMeters.splitBrainTime(watches.leadership());
@@ -75,10 +81,10 @@ final class Meters {
       case LONGEST_UNPAGED_OUTAGE ->
           degradation(meter -> meter.longestUnpagedSeconds(alarms.get()));
       case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap();
-      case WRITE_P50 -> OperationMeters.latency(OperationMeters::isWrite, 0.5);
-      case WRITE_P99 -> OperationMeters.latency(OperationMeters::isWrite, 0.99);
-      case READ_P50 -> OperationMeters.latency(asked -> !OperationMeters.isWrite(asked), 0.5);
-      case READ_P99 -> OperationMeters.latency(asked -> !OperationMeters.isWrite(asked), 0.99);
+      case WRITE_P50 -> latency(true, 0.5);
+      case WRITE_P99 -> latency(true, 0.99);
+      case READ_P50 -> latency(false, 0.5);
+      case READ_P99 -> latency(false, 0.99);
       case RETRANSMISSIONS -> since(this::retransmissions);
       case CONFLICTS -> notices(StoreEvent.ConflictDetected.class);
       case UNRESOLVED_CONFLICTS -> ofStore(store -> StoreMeters.unresolved(store));
@@ -86,8 +92,8 @@ final class Meters {
           OperationMeters.ended((asked, end) -> end.error().equals(WriteGate.FROZEN));
       case CONFLICTS_RESOLVED -> storeMeter(StoreMeters::resolved);
       case DIVERGENT_KEYS -> ofStore(store -> StoreMeters.divergentKeys(store));
-      case COMMIT_WAIT_P99 -> StoreMeters.commitWait(0.99);
-      case COMMIT_WAIT_GROWTH -> StoreMeters.commitWait(0.99);
+      case COMMIT_WAIT_P99 -> StoreMeters.commitWait(0.99, exactSamples);
+      case COMMIT_WAIT_GROWTH -> StoreMeters.commitWait(0.99, exactSamples);
       case CLOCK_SKEW -> atNanos -> StoreMeters.skew(cluster, atNanos);
       case CLOCK_UNCERTAINTY -> storeMeter(StoreMeters::uncertainty);
       case UNCERTAINTY_BROKEN ->
@@ -125,7 +131,7 @@ final class Meters {
       case CONFLICTS_MANUAL -> StoreMeters.queued();
       case CAUSALITY_REVERSED -> storeMeter(store -> new CausalityMeter(store, Issue.REVERSED));
       case CAUSALITY_IMPOSSIBLE -> storeMeter(store -> new CausalityMeter(store, Issue.IMPOSSIBLE));
-      case CAUSALITY_PARADOX -> judged(() -> verdicts.violations("causality"));
+      case CAUSALITY_PARADOX -> violations("causality");
       case VECTOR_CLOCK_GAPS -> storeMeter(VectorClockMeters::gaps);
       case VECTOR_CLOCK_JUMPS -> storeMeter(VectorClockMeters::jumps);
       default ->
@@ -176,6 +182,35 @@ final class Meters {
         && logged.notice() instanceof RaftNotice.CampaignStarted;
   }
 
+  private Meter latency(boolean ofWrites, double quantile) {
+    return OperationMeters.latency(
+        asked -> OperationMeters.isWrite(asked) == ofWrites, quantile, exactSamples);
+  }
+
+  private Meter lostWrites() {
+    return lowerBound(
+        () -> verdicts.measure("acknowledged-writes", "lost"),
+        () -> verdicts.beyondRetention("acknowledged-writes"));
+  }
+
+  private Meter violations(String checker) {
+    return lowerBound(() -> verdicts.violations(checker), () -> verdicts.beyondRetention(checker));
+  }
+
+  private static Meter lowerBound(DoubleSupplier value, DoubleSupplier uncertainty) {
+    return new Meter() {
+      @Override
+      public double value(long atNanos) {
+        return value.getAsDouble();
+      }
+
+      @Override
+      public double uncertainty() {
+        return uncertainty.getAsDouble();
+      }
+    };
+  }
+
   private static Meter judged(DoubleSupplier value) {
     return atNanos -> value.getAsDouble();
   }
@@ -187,12 +222,14 @@ final class Meters {
 
   private Meter ofServices(Measure measure) {
     ServiceObservation services = cluster.services();
-    return services == null ? NOTHING : new ServiceMeters(services).of(measure);
+    return services == null ? NOTHING : new ServiceMeters(services, exactSamples).of(measure);
   }
 
   private Meter ofReplication(Measure measure) {
     ReplicationObservation replication = cluster.replication();
-    return replication == null ? NOTHING : new ReplicaMeters(replication, verdicts).of(measure);
+    return replication == null
+        ? NOTHING
+        : new ReplicaMeters(replication, verdicts, exactSamples).of(measure);
   }
 
   private Meter storeMeter(java.util.function.Function<StoreObservation, Meter> maker) {

@@ -108,7 +108,9 @@ final class Observers implements StepObserver {
             new RecoveryWatch(cluster, nemesis::isFaultInForce, storm),
             storm,
             new LieWatch());
-    Meters makes = new Meters(cluster, watches, verdicts, alarms);
+    Meters makes =
+        new Meters(
+            cluster, watches, verdicts, alarms, scenario.machinery().retention().quantileSamples());
     for (Expectation expectation : scenario.expect()) {
       judges.add(judge(expectation, makes, telemetry, verdicts, scenario));
     }
@@ -258,7 +260,7 @@ final class Observers implements StepObserver {
    */
   List<Criterion> criteria(boolean isFinal, long atNanos, List<String> asked) {
     return List.of(
-        Criteria.dataLoss(verdicts.loss(isFinal)),
+        Criteria.dataLoss(verdicts.loss(isFinal), verdicts.dataLossBeyondRetention() > 0),
         Criteria.conflicts(
             (long) value(Measure.CONFLICTS, atNanos), value(Measure.CONFLICTS_RESOLVED, atNanos)),
         Criteria.degradation(

@@ -5,7 +5,6 @@ import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
-import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Measures of what clients asked and were told. */
@@ -145,9 +144,9 @@ final class OperationMeters {
   }
 
   /** A quantile of the latency of chosen operations that succeeded, in seconds; nearest rank. */
-  static Meter latency(Predicate<Invocation> choice, double quantile) {
+  static Meter latency(Predicate<Invocation> choice, double quantile, int exactSamples) {
     return new Meter.OfCompletions() {
-      private final Quantiles quantiles = new Quantiles();
+      private final Quantiles quantiles = new Quantiles(exactSamples);
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
@@ -167,68 +166,14 @@ final class OperationMeters {
       }
 
       @Override
+      public double uncertainty() {
+        return quantiles.uncertainty(quantile) * NANOS;
+      }
+
+      @Override
       public long estimatedBytes() {
-        return 16L * quantiles.count();
+        return quantiles.estimatedBytes();
       }
     };
-  }
-
-  /** Values, kept to be ranked. */
-  static final class Quantiles {
-
-    private long[] values = new long[256];
-    private int count;
-
-    void add(long value) {
-      if (count == values.length) {
-        values = Arrays.copyOf(values, count * 2);
-      }
-      values[count++] = value;
-    }
-
-    int count() {
-      return count;
-    }
-
-    /** The nearest rank, 0 when there is no value. */
-    double at(double quantile) {
-      if (count == 0) {
-        return 0;
-      }
-      int rank = (int) Math.ceil(quantile * count);
-      return select(Arrays.copyOf(values, count), Math.max(0, rank - 1));
-    }
-
-    /** The value that would stand at a place if all were sorted (Hoare's FIND, 1961). */
-    private static long select(long[] among, int place) {
-      int low = 0;
-      int high = among.length - 1;
-      while (low < high) {
-        long pivot = among[(low + high) >>> 1];
-        int i = low;
-        int j = high;
-        while (i <= j) {
-          while (among[i] < pivot) {
-            i++;
-          }
-          while (among[j] > pivot) {
-            j--;
-          }
-          if (i <= j) {
-            long moved = among[i];
-            among[i++] = among[j];
-            among[j--] = moved;
-          }
-        }
-        if (place <= j) {
-          high = j;
-        } else if (place >= i) {
-          low = i;
-        } else {
-          return among[place];
-        }
-      }
-      return among[place];
-    }
   }
 }

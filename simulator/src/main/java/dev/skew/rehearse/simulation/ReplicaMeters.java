@@ -23,8 +23,10 @@ final class ReplicaMeters {
 
   private final ReplicationObservation replication;
   private final Verdicts verdicts;
+  private final int exactSamples;
 
-  ReplicaMeters(ReplicationObservation replication, Verdicts verdicts) {
+  ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
+    this.exactSamples = exactSamples;
     this.replication = replication;
     this.verdicts = verdicts;
   }
@@ -66,7 +68,7 @@ final class ReplicaMeters {
 
   private Meter sampled(double quantile, Reading reading) {
     return new Meter() {
-      private final OperationMeters.Quantiles values = new OperationMeters.Quantiles();
+      private final Quantiles values = new Quantiles(exactSamples);
 
       @Override
       public void onSample(long atNanos) {
@@ -83,6 +85,16 @@ final class ReplicaMeters {
       public double value(long atNanos) {
         return values.at(quantile) * NANOS;
       }
+
+      @Override
+      public double uncertainty() {
+        return values.uncertainty(quantile) * NANOS;
+      }
+
+      @Override
+      public long estimatedBytes() {
+        return values.estimatedBytes();
+      }
     };
   }
 
@@ -90,6 +102,11 @@ final class ReplicaMeters {
     return new Meter.OfCompletions() {
       private double before;
       private long reads;
+
+      @Override
+      public double uncertainty() {
+        return reads == 0 ? 0 : verdicts.beyondRetention("read-your-writes") / reads;
+      }
 
       @Override
       public void begin(long atNanos) {

@@ -35,6 +35,9 @@ final class ReplicationObservation implements StoreView, TraceListener {
   /** A replica that is further behind does not keep up. */
   private static final long LATE_SECONDS = 5;
 
+  /** The fewest commits between two compactions. */
+  private static final int COMPACTION_STEP = 1_000;
+
   /** A commit of some primary, in the order in which they happened. */
   private record Commit(Gtid gtid, long atNanos) {}
 
@@ -48,6 +51,7 @@ final class ReplicationObservation implements StoreView, TraceListener {
 
   private final Map<NodeId, Integer> executedUpTo = new HashMap<>(); // never iterated
   private NodeId primary;
+  private int compactAtSize = COMPACTION_STEP;
 
   /** Who was removed, or was the primary and made way by force: nobody waits for them. */
   private final Set<NodeId> invalidated = new HashSet<>(); // never iterated
@@ -209,6 +213,40 @@ final class ReplicationObservation implements StoreView, TraceListener {
       supersede(gtid);
     }
     commits.add(new Commit(gtid, atNanos));
+  }
+
+  /** Whether enough was committed since the last compaction to pay for another. */
+  boolean isCompactionDue() {
+    return commits.size() >= compactAtSize;
+  }
+
+  /**
+   * Drops the transactions that every server has executed. They can be neither lost nor late.
+   *
+   * @param servers all of them, including those that are down or removed
+   * @param keep transactions that each binary log keeps in any case
+   */
+  void compact(List<MysqlNode> servers, int keep) {
+    if (servers.stream().anyMatch(MysqlNode::isRebuilding)) {
+      return; // a copy in flight may be older than what any server has now
+    }
+    GtidSet replicated =
+        servers.stream().map(MysqlNode::executed).reduce(GtidSet::intersection).orElseThrow();
+    servers.forEach(server -> server.evictReplicated(replicated, keep));
+    int[] movedTo = new int[commits.size() + 1];
+    BitSet wasSuperseded = (BitSet) superseded.clone();
+    superseded.clear();
+    int kept = 0;
+    for (int i = 0; i < commits.size(); i++) {
+      if (wasSuperseded.get(i) || !replicated.contains(commits.get(i).gtid())) {
+        superseded.set(kept, wasSuperseded.get(i));
+        commits.set(kept++, commits.get(i));
+      }
+      movedTo[i + 1] = kept;
+    }
+    commits.subList(kept, commits.size()).clear();
+    members.forEach(member -> executedUpTo.computeIfPresent(member, (node, at) -> movedTo[at]));
+    compactAtSize = kept + Math.max(COMPACTION_STEP, kept / 8);
   }
 
   private void supersede(Gtid gtid) {

@@ -9,6 +9,7 @@ import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
@@ -142,7 +143,13 @@ public final class Run implements AutoCloseable {
   private record Judged(Workload.Target target, CheckSuite checks, StoreView view) {}
 
   private CheckSuite judge(Workload.Target target, CheckOptions options, StoreView view) {
-    CheckSuite checks = new CheckSuite(options, violation -> onViolation(target, violation));
+    RetentionSettings retention = scenario.machinery().retention();
+    CheckSuite checks =
+        new CheckSuite(
+            options,
+            retention.writeDigests(),
+            retention.acknowledgedWrites(),
+            violation -> onViolation(target, violation));
     verdicts.add(target, checks);
     judged.add(new Judged(target, checks, view));
     return checks;
@@ -281,6 +288,7 @@ public final class Run implements AutoCloseable {
     if (second || atNanos == endNanos) {
       observers.onSample(atNanos);
       followDisturbance(atNanos);
+      cluster.compactReplication(scenario.machinery().retention().replicatedTransactions());
     }
     observers.onEdge(atNanos);
     if (second || atNanos == endNanos) {
@@ -380,6 +388,10 @@ public final class Run implements AutoCloseable {
           report.checker() + "-violations",
           report.violationCount(),
           (one, other) -> one.longValue() + other.longValue());
+      long unchecked = (long) verdicts.beyondRetention(report.checker());
+      if (unchecked > 0) {
+        measures.put(report.checker() + "-" + CheckSuite.BEYOND_RETENTION, unchecked);
+      }
     }
     return new Report(
         scenario.name(),

@@ -27,8 +27,10 @@ final class ServiceMeters {
   private static final String OK = Status.OK.label();
 
   private final ServiceObservation services;
+  private final int exactSamples;
 
-  ServiceMeters(ServiceObservation services) {
+  ServiceMeters(ServiceObservation services, int exactSamples) {
+    this.exactSamples = exactSamples;
     this.services = services;
   }
 
@@ -40,8 +42,10 @@ final class ServiceMeters {
       case CRITICAL_SUCCESS ->
           OperationMeters.availability(
               (asked, end) -> services.isEntry(asked.node()) && asked.critical());
-      case REQUEST_P50 -> OperationMeters.latency(asked -> services.isEntry(asked.node()), 0.5);
-      case REQUEST_P99 -> OperationMeters.latency(asked -> services.isEntry(asked.node()), 0.99);
+      case REQUEST_P50 ->
+          OperationMeters.latency(asked -> services.isEntry(asked.node()), 0.5, exactSamples);
+      case REQUEST_P99 ->
+          OperationMeters.latency(asked -> services.isEntry(asked.node()), 0.99, exactSamples);
       case GOODPUT -> goodput();
       case RETRY_AMPLIFICATION -> amplification();
       case ATTEMPT_SUCCESS -> attemptSuccess();

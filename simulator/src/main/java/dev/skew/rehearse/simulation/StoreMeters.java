@@ -134,9 +134,9 @@ final class StoreMeters {
   }
 
   /** A quantile of commit-wait, in seconds. */
-  static Meter commitWait(double quantile) {
+  static Meter commitWait(double quantile, int exactSamples) {
     return new Meter.OfRecords(StoreEvent.CommitWaited.class) {
-      private final OperationMeters.Quantiles waits = new OperationMeters.Quantiles();
+      private final Quantiles waits = new Quantiles(exactSamples);
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
@@ -148,6 +148,16 @@ final class StoreMeters {
       @Override
       public double value(long atNanos) {
         return waits.at(quantile) * NANOS;
+      }
+
+      @Override
+      public double uncertainty() {
+        return waits.uncertainty(quantile) * NANOS;
+      }
+
+      @Override
+      public long estimatedBytes() {
+        return waits.estimatedBytes();
       }
     };
   }

@@ -40,6 +40,17 @@ final class Verdicts {
     return sum;
   }
 
+  /** How many operations the checkers of a name could not check because history was dropped. */
+  double beyondRetention(String checker) {
+    return measure(checker, CheckSuite.BEYOND_RETENTION);
+  }
+
+  /** By how much the true data loss may exceed {@link #dataLoss}. */
+  double dataLossBeyondRetention() {
+    return beyondRetention("acknowledged-writes")
+        / Math.max(1, measure("acknowledged-writes", "acknowledged"));
+  }
+
   /** Acknowledged writes lost, of all acknowledged writes. */
   double dataLoss() {
     double all = measure("acknowledged-writes", "acknowledged");

@@ -7,14 +7,16 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +39,14 @@ public final class VitalSigns implements Onlooker {
   private final Cluster cluster;
   private final LieWatch lies = new LieWatch();
   private final ToIntFunction<NodeId> roleOf;
-  private final List<Second> seconds = new ArrayList<>();
-  private final TreeMap<Long, Map<Integer, int[]>> answers = new TreeMap<>();
+
+  /** The seconds that differ from the one before. */
+  private final List<Second> changes = new ArrayList<>();
+
+  /** By role, two counts for each second: operations begun, and those answered in time. */
+  private final List<int[]> answers = new ArrayList<>();
+
+  private long changeBytes;
   private Map<String, Integer> divergent = new HashMap<>(); // never iterated in an order that shows
   private long nextNanos = SimTime.SECOND;
   private boolean isFaulty;
@@ -65,6 +73,10 @@ public final class VitalSigns implements Onlooker {
     public Second {
       silenced = Set.copyOf(silenced);
       skewed = Set.copyOf(skewed);
+    }
+
+    private Second at(long nanos) {
+      return new Second(nanos, isLed, divergent, versions, wronglyQuarantined, silenced, skewed);
     }
   }
 
@@ -96,7 +108,22 @@ public final class VitalSigns implements Onlooker {
 
   /** In the order of time, a second apart; none before the first fault. */
   public List<Second> seconds() {
-    return List.copyOf(seconds);
+    List<Second> known = List.copyOf(changes);
+    long[] times = known.stream().mapToLong(Second::atNanos).toArray();
+    int size = known.isEmpty() ? 0 : (int) ((nextNanos - times[0]) / SimTime.SECOND);
+    return new AbstractList<>() {
+      @Override
+      public Second get(int index) {
+        long nanos = times[0] + Objects.checkIndex(index, size) * SimTime.SECOND;
+        int found = Arrays.binarySearch(times, nanos);
+        return known.get(found < 0 ? -found - 2 : found).at(nanos);
+      }
+
+      @Override
+      public int size() {
+        return size;
+      }
+    };
   }
 
   /**
@@ -104,19 +131,18 @@ public final class VitalSigns implements Onlooker {
    * 1 where nothing was asked.
    */
   public double answeredShare(long fromNanos, long toNanos) {
-    Map<Integer, int[]> sums = new HashMap<>();
-    answers
-        .subMap(fromNanos / SimTime.SECOND, toNanos / SimTime.SECOND)
-        .values()
-        .forEach(
-            second ->
-                second.forEach(
-                    (role, counts) -> {
-                      int[] sum = sums.computeIfAbsent(role, key -> new int[2]);
-                      sum[0] += counts[0];
-                      sum[1] += counts[1];
-                    }));
-    return sums.values().stream().mapToDouble(sum -> (double) sum[1] / sum[0]).min().orElse(1);
+    double worst = 1;
+    for (int[] counts : answers) {
+      long begun = 0;
+      long answered = 0;
+      long end = Math.min(counts.length / 2, toNanos / SimTime.SECOND);
+      for (long second = Math.max(0, fromNanos / SimTime.SECOND); second < end; second++) {
+        begun += counts[2 * (int) second];
+        answered += counts[2 * (int) second + 1];
+      }
+      worst = begun == 0 ? worst : Math.min(worst, (double) answered / begun);
+    }
+    return worst;
   }
 
   private void onCompleted(Invocation invocation, Completion completion) {
@@ -126,12 +152,16 @@ public final class VitalSigns implements Onlooker {
     boolean answered =
         OperationMeters.isAnswered(invocation, completion)
             && completion.atNanos() - invocation.invokedNanos() <= DegradationMeter.IN_TIME_NANOS;
-    int[] counts =
-        answers
-            .computeIfAbsent(invocation.invokedNanos() / SimTime.SECOND, key -> new HashMap<>())
-            .computeIfAbsent(roleOf.applyAsInt(invocation.node()), key -> new int[2]);
-    counts[0]++;
-    counts[1] += answered ? 1 : 0;
+    int role = roleOf.applyAsInt(invocation.node());
+    int place = 2 * Math.toIntExact(invocation.invokedNanos() / SimTime.SECOND);
+    while (answers.size() <= role) {
+      answers.add(new int[0]);
+    }
+    if (place >= answers.get(role).length) {
+      answers.set(role, Arrays.copyOf(answers.get(role), 2 * place + 2));
+    }
+    answers.get(role)[place]++;
+    answers.get(role)[place + 1] += answered ? 1 : 0;
   }
 
   @Override
@@ -146,7 +176,7 @@ public final class VitalSigns implements Onlooker {
       return;
     }
     StoreObservation store = cluster.store();
-    seconds.add(
+    keep(
         new Second(
             atNanos,
             RecoveryWatch.isLed(cluster.consensus()),
@@ -158,6 +188,13 @@ public final class VitalSigns implements Onlooker {
                 host ->
                     Math.abs(cluster.clocks().of(host.id()).offsetNanos(atNanos))
                         >= SKEWED_NANOS)));
+  }
+
+  private void keep(Second second) {
+    if (changes.isEmpty() || !changes.get(changes.size() - 1).at(second.atNanos()).equals(second)) {
+      changes.add(second);
+      changeBytes += 100 + 8L * (second.silenced().size() + second.skewed().size());
+    }
   }
 
   private int divergentKeys(@Nullable StoreObservation store) {
@@ -196,6 +233,8 @@ public final class VitalSigns implements Onlooker {
 
   @Override
   public long estimatedBytes() {
-    return seconds.size() * 100L + answers.size() * 250L + divergent.size() * 50L;
+    return changeBytes
+        + answers.stream().mapToLong(counts -> 4L * counts.length).sum()
+        + divergent.size() * 50L;
   }
 }

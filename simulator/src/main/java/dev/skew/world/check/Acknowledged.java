@@ -13,6 +13,7 @@ final class Acknowledged {
   private long[] endedNanos = new long[4];
   private int size;
   private long forgottenNanos = -1;
+  private long forgottenCount;
 
   int size() {
     return size;
@@ -48,13 +49,18 @@ final class Acknowledged {
     return forgottenNanos > nanos;
   }
 
-  private void forgetHalf() {
+  long forgottenCount() {
+    return forgottenCount;
+  }
+
+  void forgetHalf() {
     int half = size / 2;
     for (int i = 0; i < half; i++) {
       forgottenNanos = Math.max(forgottenNanos, begunNanos[i]);
     }
-    System.arraycopy(begunNanos, half, begunNanos, 0, size - half);
-    System.arraycopy(endedNanos, half, endedNanos, 0, size - half);
+    begunNanos = Arrays.copyOfRange(begunNanos, half, size);
+    endedNanos = Arrays.copyOfRange(endedNanos, half, size);
     size -= half;
+    forgottenCount += half;
   }
 }

@@ -17,15 +17,20 @@ import java.util.function.LongPredicate;
  * explains what it can have followed, and cannot be lost itself.
  *
  * <p>Exact, as long as what stands is not older than the last {@value Acknowledged#KEPT} writes of
- * the key: then the count is a lower bound, and the note says so.
+ * the key, or fewer once the limit for all keys is reached: then the count is a lower bound, and
+ * the note says so.
  */
 final class AcknowledgedWrites implements Checker {
 
   private static final int NAMED = 5;
 
+  /** A key with fewer writes keeps them all, whatever the limit. */
+  private static final int MIN_PER_KEY = 64;
+
   private final WriteLog log;
   private final boolean isRegister;
   private final LongPredicate isSettled;
+  private final int limit;
   private final Findings findings;
   private long acknowledged;
   private long retained;
@@ -35,8 +40,11 @@ final class AcknowledgedWrites implements Checker {
   /**
    * @param isRegister whether a deletion removes whatever is there
    * @param isSettled whether at the end everything acknowledged by a time must show on replicas
+   * @param limit writes of all keys together, from which on the oldest are dropped
    */
-  AcknowledgedWrites(WriteLog log, boolean isRegister, LongPredicate isSettled, Findings findings) {
+  AcknowledgedWrites(
+      WriteLog log, boolean isRegister, LongPredicate isSettled, int limit, Findings findings) {
+    this.limit = limit;
     this.log = log;
     this.isRegister = isRegister;
     this.isSettled = isSettled;
@@ -54,11 +62,18 @@ final class AcknowledgedWrites implements Checker {
       findings.checked();
       acknowledged++;
       if (!write.isDeletion || isRegister) {
-        retained -= write.ofKey.acknowledged.size();
-        write.ofKey.acknowledged.add(write.begunNanos, completion.atNanos());
-        retained += write.ofKey.acknowledged.size();
+        retain(write.ofKey.acknowledged, write.begunNanos, completion.atNanos());
       }
     }
+  }
+
+  private void retain(Acknowledged ofKey, long begunNanos, long endedNanos) {
+    int before = ofKey.size();
+    if (retained >= limit && before >= Math.max(MIN_PER_KEY, limit / log.keyCount())) {
+      ofKey.forgetHalf();
+    }
+    ofKey.add(begunNanos, endedNanos);
+    retained += ofKey.size() - before;
   }
 
   @Override
@@ -84,7 +99,12 @@ final class AcknowledgedWrites implements Checker {
 
   private void judge(WriteLog.OfKey writes, Acknowledged ofKey, FinalValues values, long atNanos) {
     if (!values.canBeJudged()) {
-      unresolved += ofKey.size();
+      long all = ofKey.size() + ofKey.forgottenCount();
+      unresolved += all;
+      if (values.isUnheardOf() && log.mayHaveForgotten()) {
+        findings.beyondRetention(
+            all, "the age of a value of " + writes.key + " is unknown", "writeDigests");
+      }
       findings.undecided(
           "nobody can say what became of "
               + writes.key
@@ -101,11 +121,15 @@ final class AcknowledgedWrites implements Checker {
       unresolved += fresh;
       findings.undecided("replicas had not settled at the end, as of " + writes.key);
     }
+    if (ofKey.hasForgottenAfter(standsSince)) {
+      unresolved += ofKey.forgottenCount();
+      findings.beyondRetention(
+          ofKey.forgottenCount(),
+          "more writes of " + writes.key + " may be lost than were counted",
+          "acknowledgedWrites");
+    }
     if (missing > 0) {
       lost += missing;
-      if (ofKey.hasForgottenAfter(standsSince)) {
-        findings.undecided("more writes of " + writes.key + " may be lost than were counted");
-      }
       findings.violation(atNanos, detail(writes, missing), evidence(writes, values, standsSince));
     }
   }

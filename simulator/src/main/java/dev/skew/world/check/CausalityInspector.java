@@ -126,6 +126,7 @@ public final class CausalityInspector implements HistoryObserver {
       ofKey.unversioned.remove(write);
       write.version = version;
       judge(write, version);
+      write.causes.clear(); // or each write would keep its whole ancestry reachable
     }
   }
 
@@ -156,6 +157,7 @@ public final class CausalityInspector implements HistoryObserver {
     if (write != null) {
       OfKey ofKey = keys.computeIfAbsent(write.key, unseen -> new OfKey());
       ofKey.unversioned.remove(write);
+      write.causes.clear();
       if (isDone) {
         ofKey.latest = write;
         learn(sessionOf(invocation), write);

@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** Every check of one run, wired together: the one thing that a simulation needs to know. */
 public final class CheckSuite implements HistoryObserver {
 
+  /** The measure of how many operations could not be checked because history was dropped. */
+  public static final String BEYOND_RETENTION = "beyond-retention";
+
   private static final ViolationListener NOBODY = violation -> {};
   private static final String NOT_WATCHED = "no nodes were watched";
 
   private final CheckOptions options;
   private final Map<CheckKind, Findings> findings = new EnumMap<>(CheckKind.class);
-  private final WriteLog log = new WriteLog();
+  private final WriteLog log;
   private final List<Checker> checkers = new ArrayList<>();
   private final Convergence convergence;
   private @Nullable ConsensusJudge consensus;
@@ -30,6 +33,19 @@ public final class CheckSuite implements HistoryObserver {
    * @param listener told of every violation at once
    */
   public CheckSuite(CheckOptions options, ViolationListener listener) {
+    this(options, WriteLog.DIGESTS, Integer.MAX_VALUE, listener);
+  }
+
+  /**
+   * A suite with limits on its history. What it cannot decide because of them is counted in the
+   * measure {@link #BEYOND_RETENTION}.
+   *
+   * @param writeDigests older writes whose values are recognized, at least
+   * @param acknowledgedWrites acknowledged writes among which lost ones are counted
+   */
+  public CheckSuite(
+      CheckOptions options, int writeDigests, int acknowledgedWrites, ViolationListener listener) {
+    this.log = new WriteLog(writeDigests);
     this.options = options;
     for (CheckKind kind : CheckKind.values()) {
       findings.put(kind, new Findings(kind, options.includes(kind) ? listener : NOBODY));
@@ -42,7 +58,11 @@ public final class CheckSuite implements HistoryObserver {
         new PhantomReads(log, of(CheckKind.PHANTOM_READS), of(CheckKind.DUPLICATE_WRITES)));
     checkers.add(
         new AcknowledgedWrites(
-            log, options.isRegister(), this::showsOnReplicas, of(CheckKind.LOST_WRITES)));
+            log,
+            options.isRegister(),
+            this::showsOnReplicas,
+            acknowledgedWrites,
+            of(CheckKind.LOST_WRITES)));
     if (judgesSessions()) {
       checkers.add(new SessionJudge(log, options.isRegister(), sessionPromises()));
     }

@@ -44,6 +44,11 @@ final class FinalValues {
     return hasOwner && !isUnheardOf;
   }
 
+  /** Whether a value stands that the log does not know, or no longer knows. */
+  boolean isUnheardOf() {
+    return isUnheardOf;
+  }
+
   boolean isAbsentSomewhere() {
     return isAbsentSomewhere;
   }

@@ -53,6 +53,12 @@ final class Findings {
     }
   }
 
+  /** Operations could not be checked because the history that a setting limits was dropped. */
+  void beyondRetention(long count, String reason, String setting) {
+    undecided(reason + " (see retention." + setting + ")");
+    measures.merge(CheckSuite.BEYOND_RETENTION, (double) count, Double::sum);
+  }
+
   void measure(String name, double value) {
     measures.put(name, value);
   }

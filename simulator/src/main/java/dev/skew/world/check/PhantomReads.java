@@ -62,8 +62,10 @@ final class PhantomReads implements Checker {
           (write == null ? "" : write + " -> failed\n") + Stories.line(read, completion));
     } else if (log.settledNanos(writes, value) == WriteLog.UNHEARD_OF) {
       if (log.mayHaveForgotten()) {
-        phantoms.undecided(
-            value + ", read from " + writes.key + ", may have been written long ago");
+        phantoms.beyondRetention(
+            1,
+            value + ", read from " + writes.key + ", may have been written long ago",
+            "writeDigests");
         return;
       }
       phantoms.violation(

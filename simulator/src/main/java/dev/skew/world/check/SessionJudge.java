@@ -154,6 +154,17 @@ final class SessionJudge implements Checker {
     promises.readYourWrites.checked();
     promises.monotonicReads.checked();
     promises.causality.checked();
+    if (log.mayHaveForgotten() && hasUnknownAge(read)) {
+      for (Findings promise :
+          List.of(
+              promises.readYourWrites,
+              promises.monotonicReads,
+              promises.monotonicWrites,
+              promises.causality)) {
+        promise.beyondRetention(
+            1, "the age of a value of " + read.writes.key + " is unknown", "writeDigests");
+      }
+    }
     if (before.own != null && isOlder(read, before.own)) {
       read.violates(
           promises.readYourWrites, "a session did not read what it had written", before.own);
@@ -171,6 +182,16 @@ final class SessionJudge implements Checker {
     if (cause != null && cause != before.own && cause != before.seen && isOlder(read, cause)) {
       read.violates(promises.causality, "a session saw an effect and then not its cause", cause);
     }
+  }
+
+  private boolean hasUnknownAge(Read read) {
+    List<String> values = read.completion.values();
+    for (int i = 0; i < values.size(); i++) {
+      if (log.settledNanos(read.writes, values.get(i)) == WriteLog.UNHEARD_OF) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void judgeWriteOrder(Read read, KnownWrite seen) {

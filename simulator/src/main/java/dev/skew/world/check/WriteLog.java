@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * What was written under each key, by whom and when: what the judges of reads share.
  *
  * <p>The latest writes of a key are kept whole. Of older ones a digest and the time at which they
- * were settled remain, of the latest million or more; beyond that they are forgotten, and {@link
- * #mayHaveForgotten} says so.
+ * were settled remain, up to a limit; beyond that they are forgotten, and {@link #mayHaveForgotten}
+ * says so.
  */
 final class WriteLog implements HistoryObserver {
 
@@ -26,7 +26,7 @@ final class WriteLog implements HistoryObserver {
   static final long UNHEARD_OF = RecentMap.MISSING;
 
   private static final int WHOLE_PER_KEY = 64;
-  private static final int DIGESTS = 1 << 20;
+  static final int DIGESTS = 1 << 20;
   private static final long REFUSED = -2;
   private static final long BEFORE_ALL = -1;
 
@@ -105,8 +105,16 @@ final class WriteLog implements HistoryObserver {
   private OfKey latest = new OfKey("", 0);
   private @Nullable String latestKey;
   private final SequenceMap<List<KnownWrite>> underWay = new SequenceMap<>();
-  private final RecentMap digests = new RecentMap(DIGESTS);
+  private final RecentMap digests;
   private long wholeCount;
+
+  WriteLog(int digestLimit) {
+    this.digests = new RecentMap(digestLimit);
+  }
+
+  int keyCount() {
+    return keys.size();
+  }
 
   /** The writes of a key, none at first. */
   @SuppressWarnings("ReferenceEquality") // several judges ask in turn for one operation's key

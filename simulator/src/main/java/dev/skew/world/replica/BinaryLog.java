@@ -11,6 +11,9 @@ import java.util.List;
  *
  * <p>Files are deleted as a new one begins, by their age and never one that a connected replica
  * still has to read. A replica that is not connected counts for nothing.
+ *
+ * <p>To save memory, transactions that every server has executed can be evicted. They still count
+ * as part of their files.
  */
 final class BinaryLog {
 
@@ -20,6 +23,9 @@ final class BinaryLog {
     final long firstIndex;
     long bytes;
     long writtenWallNanos;
+
+    /** All transactions before this file; set when the last of them leaves memory. */
+    GtidSet previous = GtidSet.EMPTY;
 
     File(long firstIndex) {
       this.firstIndex = firstIndex;
@@ -31,6 +37,7 @@ final class BinaryLog {
   private final ArrayDeque<File> files = new ArrayDeque<>();
   private long firstIndex = 1;
   private GtidSet purged = GtidSet.EMPTY;
+  private GtidSet evicted = GtidSet.EMPTY;
 
   BinaryLog(ReplicaSettings.Log settings) {
     this.settings = settings;
@@ -93,15 +100,52 @@ final class BinaryLog {
       if (next > neededIndex) {
         break;
       }
+      evictBefore(next);
       files.removeFirst();
-      for (long index = firstIndex; index < next; index++) {
-        purged = purged.with(at(index).gtid());
-      }
-      transactions.subList(0, (int) (next - firstIndex)).clear();
-      firstIndex = next;
+      purged = files.getFirst().previous;
       any = true;
     }
     return any;
+  }
+
+  /** The transactions that cannot be read any more: those purged and those evicted. */
+  GtidSet evicted() {
+    return evicted;
+  }
+
+  /** Evicts the oldest transactions as far as they are in a set and lie before an index. */
+  void evict(GtidSet replicated, long beforeIndex) {
+    long next = firstIndex;
+    while (next < beforeIndex && replicated.contains(at(next).gtid())) {
+      next++;
+    }
+    evictBefore(next);
+  }
+
+  private void evictBefore(long next) {
+    if (next <= firstIndex) {
+      return;
+    }
+    long index = firstIndex;
+    for (File file : files) {
+      if (file.firstIndex > next) {
+        break;
+      }
+      if (file.firstIndex > index) {
+        markEvicted(index, file.firstIndex);
+        file.previous = evicted;
+        index = file.firstIndex;
+      }
+    }
+    markEvicted(index, next);
+    transactions.subList(0, (int) (next - firstIndex)).clear();
+    firstIndex = next;
+  }
+
+  private void markEvicted(long from, long to) {
+    for (long index = from; index < to; index++) {
+      evicted = evicted.with(at(index).gtid());
+    }
   }
 
   /** A crash took what was not synced. */
@@ -122,6 +166,7 @@ final class BinaryLog {
     files.clear();
     files.addLast(new File(firstIndex));
     purged = executed;
+    evicted = executed;
   }
 
   private boolean isExpired(File file, long wallNanos) {

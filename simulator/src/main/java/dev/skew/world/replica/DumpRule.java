@@ -100,6 +100,10 @@ final class DumpRule {
               ? SqlError.purged(had, state.log.purged())
               : SqlError.fileGone());
     }
+    if (!had.containsAll(state.log.evicted())) {
+      // An outdated request: its sender has executed these since, and ignores the answer.
+      return Optional.of(SqlError.purged(had, state.log.evicted()));
+    }
     String self = context.self.name();
     boolean ahead = had.lastOf(self) > state.executed.lastOf(self);
     return ahead ? Optional.of(SqlError.moreThanSource()) : Optional.empty();

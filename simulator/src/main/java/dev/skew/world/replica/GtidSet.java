@@ -98,6 +98,18 @@ public final class GtidSet {
     return both;
   }
 
+  /** What is in both. */
+  public GtidSet intersection(GtidSet other) {
+    GtidSet common = EMPTY;
+    for (int i = 0; i < servers.length; i++) {
+      long number = Math.min(last[i], other.lastOf(servers[i]));
+      if (number > 0) {
+        common = common.upTo(servers[i], number);
+      }
+    }
+    return common;
+  }
+
   /** With one more transaction, the next of its server. */
   GtidSet with(Gtid gtid) {
     check(

@@ -362,9 +362,20 @@ public final class MysqlNode {
   public long estimatedBytes() {
     // Replicas share the transaction objects of their source.
     long transactionBytes = state.source().isEmpty() ? 170 : 10;
-    return (state.log.size() + applier.relayLogSize()) * transactionBytes
+    return state.log.size() * transactionBytes
+        + applier.relayLogSize() * 100L
         + state.table.rows().size() * 100L
         + commits.estimatedBytes()
         + reads.estimatedBytes();
+  }
+
+  /**
+   * Frees the memory of binary log entries that no server can need again.
+   *
+   * @param replicated executed by every server, running or not
+   * @param keep how many of the latest committed transactions stay in any case; at least 1
+   */
+  public void evictReplicated(GtidSet replicated, int keep) {
+    state.log.evict(replicated, state.committedIndex + 1 - keep);
   }
 }
