@@ -21,7 +21,7 @@ public final class MemoryEstimate {
   /** The time that a request of a closed loop is assumed to take. */
   private static final double REQUEST_SECONDS = 0.003;
 
-  private static final long BASE_BYTES = 1_500_000;
+  private static final long BASE_BYTES = 600_000;
   private static final long RULE_BYTES = 20_000;
   private static final long BUILT_IN_RULES_BYTES = 600_000;
   private static final long NODE_BYTES = 8_000;

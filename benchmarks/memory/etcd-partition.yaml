@@ -1,0 +1,15 @@
+name: etcd-partition
+duration: 1d
+topology:
+  nodes:
+    - { role: etcd, count: 3 }
+    - { role: client }
+workloads:
+  - name: load
+    target: consensus
+    open: { rate: 1000/s, sessions: 100 }
+    keys: { count: 100 }
+    mix: { linearizable: 1, write: 1 }
+timeline:
+  - at: 10s
+    fault: chaos network partition --nodes etcd-0

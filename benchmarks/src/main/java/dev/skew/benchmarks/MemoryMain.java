@@ -1,0 +1,135 @@
+package dev.skew.benchmarks;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.sandbox.MemoryEstimate;
+import dev.skew.serve.sandbox.StandaloneWorld;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Measures the live heap of sandboxes, and compares it with the estimates. */
+public final class MemoryMain {
+
+  private static final long SEED = 42;
+  private static final double MEGABYTE = 1e6;
+  private static final double MAX_GROWTH = 1.5;
+
+  /** Creates new series at every evaluation. */
+  private static final String CHURNING_RULE =
+      """
+      groups:
+        - name: churn
+          interval: 1s
+          rules:
+            - record: churn
+              expr: count_values without () ("at", up * time())
+      """;
+
+  private final Table table = new Table();
+
+  private MemoryMain() {}
+
+  private record Sample(long liveBytes, long estimatedBytes) {}
+
+  /** Runs the part {@code retention} or {@code memory}, from the root of the sources. */
+  public static void main(String[] arguments)
+      throws IOException, ScenarioException, BadFileException {
+    // Static data that the first sandbox initializes is shared by all later ones.
+    measure(builtIn("truth-crisis"), RulePack::standard, 15, 120);
+    if (List.of(arguments).contains("retention")) {
+      new MemoryMain().retention();
+    } else {
+      new MemoryMain().estimates();
+    }
+  }
+
+  private void retention() throws IOException, ScenarioException {
+    List<Sample> samples = measure(own("busy-day"), RulePack::standard, 30 * 60, 5 * 3600);
+    double growth = (double) samples.get(1).liveBytes() / samples.get(0).liveBytes();
+    table.say("busy-day", "at 30 min", "%.1f MB", samples.get(0).liveBytes() / MEGABYTE);
+    table.say("busy-day", "at 5 h", "%.1f MB", samples.get(1).liveBytes() / MEGABYTE);
+    table.say("busy-day", "growth", "%.2fx", growth);
+    table.say("busy-day", "aim", "at most %.1fx", MAX_GROWTH);
+    table.say("busy-day", "estimate at 5 h", "%.1f MB", samples.get(1).estimatedBytes() / MEGABYTE);
+    table.publish("retention");
+    if (growth > MAX_GROWTH) {
+      throw new IllegalStateException("the live heap grew by a factor of " + growth);
+    }
+  }
+
+  private void estimates() throws IOException, ScenarioException, BadFileException {
+    add(builtIn("truth-crisis"), 480);
+    add(builtIn("retry-storm"), 110);
+    add(builtIn("quiet-week"), 86_400);
+    add(own("busy-day"), 600);
+    add(own("etcd"), 3_600);
+    add(own("store"), 3_600);
+    add(own("services"), 3_600);
+    add(own("mysql-partition"), 600);
+    add(own("etcd-partition"), 300);
+    add(own("store-partition"), 300);
+    add(own("overload"), 300);
+    add(own("many-keys"), 100);
+    add(own("large-store"), 60);
+    add(own("high-rate"), 16);
+    List<RuleGroup> churn =
+        RuleFile.read("churn", CHURNING_RULE, RuleFile.Dialect.DEFAULT).groups();
+    add("quiet-week, rule with series churn", builtIn("quiet-week"), () -> churn, 1_800);
+    table.publish("memory");
+  }
+
+  private void add(Scenario scenario, int seconds) {
+    add(scenario.name(), scenario, RulePack::standard, seconds);
+  }
+
+  private void add(String row, Scenario scenario, Supplier<List<RuleGroup>> rules, int seconds) {
+    List<Sample> samples = measure(scenario, rules, 15, seconds);
+    double first = samples.get(0).liveBytes();
+    double last = samples.get(1).liveBytes();
+    table.say(row, "heap at 15 s", "%,.1f MB", first / MEGABYTE);
+    table.say(row, "initial estimate", "%.2fx", MemoryEstimate.initialBytes(scenario) / first);
+    table.say(row, "run for", "%,d s", seconds);
+    table.say(row, "heap then", "%,.1f MB", last / MEGABYTE);
+    table.say(row, "running estimate", "%.2fx", samples.get(1).estimatedBytes() / last);
+  }
+
+  private static List<Sample> measure(
+      Scenario scenario, Supplier<List<RuleGroup>> rules, int firstSeconds, int lastSeconds) {
+    long baseBytes = liveBytes();
+    try (StandaloneWorld world = new StandaloneWorld(RunRequest.of(scenario, SEED), rules.get())) {
+      world.advanceTo(firstSeconds * SimTime.SECOND);
+      Sample first = new Sample(liveBytes() - baseBytes, world.estimatedBytes());
+      world.advanceTo(lastSeconds * SimTime.SECOND);
+      Sample last = new Sample(liveBytes() - baseBytes, world.estimatedBytes());
+      System.err.println(scenario.name() + ": " + first + ", " + last);
+      return List.of(first, last);
+    }
+  }
+
+  private static long liveBytes() {
+    System.gc();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
+  }
+
+  private static Scenario builtIn(String name) throws ScenarioException {
+    return ScenarioReader.read(Path.of("scenarios", name + ".yaml"));
+  }
+
+  private static Scenario own(String name) throws ScenarioException {
+    return ScenarioReader.read(Path.of("benchmarks", "memory", name + ".yaml"));
+  }
+}
