@@ -131,7 +131,7 @@ final class KeyHistory {
   long estimatedBytes() {
     return 600
         + recent.size() * 250L
-        + linearizer.slotCount() * 200L
+        + linearizer.slotCount() * 300L
         + linearizer.configurationCount() * 100L;
   }
 

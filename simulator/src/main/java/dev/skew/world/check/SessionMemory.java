@@ -20,7 +20,7 @@ final class SessionMemory {
   private static final int CAUSES = 8;
 
   private static final int SUPERSEDED = 4;
-  private static final int KEY_BYTES = 250;
+  private static final int KEY_BYTES = 350;
 
   private static final @Nullable Replaced[] NONE = {};
 

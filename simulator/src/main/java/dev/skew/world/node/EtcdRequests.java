@@ -303,6 +303,7 @@ final class EtcdRequests {
     if (server.state().hasLeader()) {
       server.step(input);
     } else {
+      proposals.dropAbandoned(pending::contains);
       proposals.addLocal(id, input);
     }
   }

@@ -16,14 +16,24 @@ final class ProposalQueue {
   private static final int MAX_FORWARDED = 4096;
 
   private static final long FORWARDED = -1;
+  private static final int MIN_SWEEP_SIZE = 64;
 
   private record Waiting(long id, RaftInput input) {}
 
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private int forwarded;
+  private int sweepAtSize = MIN_SWEEP_SIZE;
 
   void addLocal(long id, RaftInput input) {
     waiting.addLast(new Waiting(id, input));
+  }
+
+  /** Drops the local proposals that {@link #poll} would skip, each time the queue has doubled. */
+  void dropAbandoned(LongPredicate isWanted) {
+    if (waiting.size() >= sweepAtSize) {
+      waiting.removeIf(entry -> entry.id() != FORWARDED && !isWanted.test(entry.id()));
+      sweepAtSize = Math.max(MIN_SWEEP_SIZE, 2 * waiting.size());
+    }
   }
 
   void addForwarded(RaftInput input) {
