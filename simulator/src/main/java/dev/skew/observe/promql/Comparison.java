@@ -5,6 +5,7 @@ import dev.skew.observe.promql.PromqlResult.Points;
 import dev.skew.observe.promql.PromqlResult.Sample;
 import dev.skew.observe.promql.PromqlScript.Answer;
 import dev.skew.observe.promql.PromqlScript.Evaluate;
+import dev.skew.observe.promql.PromqlScript.Grid;
 import dev.skew.observe.promql.PromqlScript.Row;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
@@ -24,6 +25,11 @@ final class Comparison {
 
   /** What is wrong with the answer to an instant query, or nothing. */
   static @Nullable String of(Answer expected, PromqlResult actual) {
+    if (expected.rangeVector() != null) {
+      return actual instanceof Matrix matrix
+          ? of(expected, expected.rangeVector(), matrix)
+          : "expected a range vector, got another type of result";
+    }
     if (actual instanceof PromqlResult.Scalar scalar) {
       Double number = expected.scalar();
       boolean isRight = number != null && isNear(number, scalar.value());
@@ -38,7 +44,7 @@ final class Comparison {
           expected.scalar() == null && expected.text() == null && matches(expected, vector);
       return isRight ? null : "expected " + words(expected) + ", got " + words(vector);
     }
-    return "a range vector is no answer that can be compared";
+    return "got a range vector; add 'expect range vector from START to END step STEP'";
   }
 
   private static boolean matches(Answer expected, PromqlResult.Vector actual) {
@@ -68,38 +74,37 @@ final class Comparison {
 
   /** What is wrong with the answer to a range query, or nothing. */
   static @Nullable String of(Evaluate evaluate, Matrix actual) {
-    int steps = (int) ((evaluate.endMillis() - evaluate.startMillis()) / evaluate.stepMillis()) + 1;
+    Grid grid = new Grid(evaluate.startMillis(), evaluate.endMillis(), evaluate.stepMillis());
+    return of(evaluate.answer(), grid, actual);
+  }
+
+  private static @Nullable String of(Answer answer, Grid grid, Matrix actual) {
     Map<Labels, double[]> expected = new HashMap<>();
-    for (Row row : evaluate.answer().rows()) {
-      double[] values = Column.absent(steps);
-      System.arraycopy(row.values(), 0, values, 0, Math.min(steps, row.values().length));
-      expected.put(row.labels(), values);
-    }
+    answer.rows().forEach(row -> expected.put(row.labels(), row.values()));
     boolean isRight = expected.size() == actual.series().size();
     for (Points series : actual.series()) {
       double[] values = expected.get(series.labels());
-      isRight = isRight && values != null && isSame(values, series, evaluate);
+      isRight = isRight && values != null && isSame(values, series, grid);
     }
-    return isRight ? null : "expected " + words(evaluate.answer()) + ", got " + words(actual);
+    return isRight ? null : "expected " + words(answer) + ", got " + words(actual);
   }
 
-  private static boolean isSame(double[] expected, Points actual, Evaluate evaluate) {
-    double[] values = Column.absent(expected.length);
-    for (int i = 0; i < actual.samples().size(); i++) {
-      long step = (actual.samples().millisAt(i) - evaluate.startMillis()) / evaluate.stepMillis();
-      values[(int) step] = actual.samples().valueAt(i);
-    }
-    for (int i = 0; i < values.length; i++) {
-      boolean bothThere = Column.isPresent(values[i]) && Column.isPresent(expected[i]);
-      boolean isRight =
-          bothThere
-              ? isNear(expected[i], values[i])
-              : Column.isAbsent(values[i]) && Column.isAbsent(expected[i]);
-      if (!isRight) {
+  private static boolean isSame(double[] expected, Points actual, Grid grid) {
+    int next = 0;
+    for (int i = 0; i < expected.length; i++) {
+      long millis = grid.startMillis() + i * grid.stepMillis();
+      if (Column.isAbsent(expected[i])) {
+        continue;
+      }
+      if (millis > grid.endMillis()
+          || next == actual.samples().size()
+          || actual.samples().millisAt(next) != millis
+          || !isNear(expected[i], actual.samples().valueAt(next))) {
         return false;
       }
+      next++;
     }
-    return true;
+    return next == actual.samples().size();
   }
 
   private static boolean isNear(double expected, double actual) {

@@ -95,13 +95,20 @@ public record PromqlScript(String name, Mode mode, List<Command> commands) {
    * @param isOrdered whether the rows come in this order
    * @param scalar the number, where the answer is one
    * @param text the string, where the answer is one
+   * @param rangeVector the timestamps, if an instant query should return a range vector
+   * @param invalidDirective why an {@code expect} line cannot be used, which fails this case
    */
   record Answer(
       @Nullable Failure failure,
       boolean isOrdered,
       List<Row> rows,
       @Nullable Double scalar,
-      @Nullable String text) {}
+      @Nullable String text,
+      @Nullable Grid rangeVector,
+      @Nullable String invalidDirective) {}
+
+  /** The timestamps of the values in expected rows. */
+  record Grid(long startMillis, long endMillis, long stepMillis) {}
 
   /**
    * An error that is expected.

@@ -5,6 +5,7 @@ import dev.skew.observe.promql.PromqlScript.Clear;
 import dev.skew.observe.promql.PromqlScript.Command;
 import dev.skew.observe.promql.PromqlScript.Evaluate;
 import dev.skew.observe.promql.PromqlScript.Failure;
+import dev.skew.observe.promql.PromqlScript.Grid;
 import dev.skew.observe.promql.PromqlScript.Load;
 import dev.skew.observe.promql.PromqlScript.Row;
 import java.util.ArrayList;
@@ -26,6 +27,10 @@ final class ScriptReader {
   private static final Pattern FAILURE =
       Pattern.compile(
           "(?:expect\\s+fail\\s*(?:(msg|regex)\\s*:)?|expected_fail_(message|regexp))\\s*(.*)");
+
+  private static final Pattern RANGE_VECTOR =
+      Pattern.compile(
+          "expect\\s+range\\s+vector\\s+from\\s+(\\S+)\\s+to\\s+(\\S+)\\s+step\\s+(\\S+)");
 
   private final String name;
   private final String[] lines;
@@ -171,7 +176,9 @@ final class ScriptReader {
         expected.isOrdered,
         expected.rows,
         expected.scalar,
-        expected.text);
+        expected.text,
+        expected.rangeVector,
+        expected.invalidDirective);
   }
 
   /** What has been read of an answer. */
@@ -184,6 +191,8 @@ final class ScriptReader {
     private final List<Row> rows = new ArrayList<>();
     private @Nullable Double scalar;
     private @Nullable String text;
+    private @Nullable Grid rangeVector;
+    private @Nullable String invalidDirective;
   }
 
   private void expect(String line, Expectations into) {
@@ -202,9 +211,33 @@ final class ScriptReader {
       OptionalDouble number = Numbers.parseSigned(line);
       if (number.isPresent()) {
         into.scalar = number.getAsDouble();
+      } else if (line.matches("expect\\s+(?!(?i:nan|inf|stale)\\b)[A-Za-z].*")) {
+        directive(line, into); // followed by values, "expect" is a metric name
       } else {
         into.rows.add(row(line));
       }
+    }
+  }
+
+  private static void directive(String line, Expectations into) {
+    Matcher range = RANGE_VECTOR.matcher(line);
+    if (!range.matches()) {
+      into.invalidDirective =
+          "unknown directive '"
+              + line
+              + "'; use fail, ordered, string, [no_]warn, [no_]info"
+              + " or range vector from START to END step STEP";
+      return;
+    }
+    try {
+      Grid grid = new Grid(time(range.group(1)), time(range.group(2)), time(range.group(3)));
+      if (grid.stepMillis() <= 0 || grid.endMillis() < grid.startMillis()) {
+        throw new IllegalArgumentException(
+            "the step must be positive and the end not before the start");
+      }
+      into.rangeVector = grid;
+    } catch (IllegalArgumentException e) {
+      into.invalidDirective = "invalid directive '" + line + "': " + e.getMessage();
     }
   }
 }

@@ -104,6 +104,12 @@ final class ScriptRunner {
   }
 
   private @Nullable String problem(Evaluate evaluate) {
+    if (evaluate.answer().invalidDirective() != null) {
+      return evaluate.answer().invalidDirective();
+    }
+    if (evaluate.answer().rangeVector() != null && !evaluate.isInstant()) {
+      return "'expect range vector' applies to instant queries only";
+    }
     try {
       Expr expression = engine.parse(evaluate.expression());
       return evaluate.isInstant()

@@ -5,6 +5,9 @@ import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Value.Vector;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +29,7 @@ final class VectorMatching {
   private final boolean dropsName;
   private final ColumnBuilder columns;
   private final int steps;
+  private final Mode mode;
 
   VectorMatching(Binary binary, Mode mode, ColumnBuilder columns, int steps) {
     this.binary = binary;
@@ -36,6 +40,7 @@ final class VectorMatching {
     this.dropsName = operator.dropsName(binary.isBool(), mode);
     this.columns = columns;
     this.steps = steps;
+    this.mode = mode;
   }
 
   /** Series with the same matching labels. */
@@ -90,13 +95,16 @@ final class VectorMatching {
   }
 
   private PromqlQueryException duplicates(Group group, Column first, Column second) {
+    String[] series = {inBraces(second.labels()), inBraces(first.labels())};
+    if (mode == Mode.V3) {
+      // Go compares strings by their UTF-8 bytes, which is code point order.
+      Arrays.sort(
+          series, Comparator.comparing(text -> text.codePoints().toArray(), Arrays::compare));
+    }
     return new PromqlQueryException(
         "found duplicate series for the match group %s on the %s hand-side of the operation: [%s, %s];"
                 .formatted(
-                    inBraces(group.labels),
-                    isManyRight ? "left" : "right",
-                    inBraces(second.labels()),
-                    inBraces(first.labels()))
+                    inBraces(group.labels), isManyRight ? "left" : "right", series[0], series[1])
             + "many-to-many matching not allowed: matching labels must be unique on one side");
   }
 
@@ -128,20 +136,24 @@ final class VectorMatching {
   private void matchStepByStep(Group group) {
     Map<Labels, double[]> results = new LinkedHashMap<>();
     Map<Column, Map<Column, Labels>> known = new HashMap<>();
-    boolean[] isTaken = new boolean[steps];
+    Map<Labels, BitSet> matched = new HashMap<>();
     for (Column many : group.many) {
       for (int i = 0; i < steps; i++) {
         Column one = many.isPresentAt(i) ? partner(group.ones, i) : null;
         double value = one == null ? Column.ABSENT : value(many, one, i);
-        if (one != null && Column.isPresent(value)) {
+        // Prometheus 3 checks cardinality before a comparison filters; 2.42 checks it afterwards.
+        if (one != null && (mode == Mode.V3 || Column.isPresent(value))) {
           Labels labels =
               known
                   .computeIfAbsent(many, key -> new HashMap<>())
                   .computeIfAbsent(one, key -> labels(many, key));
-          double[] result = results.computeIfAbsent(labels, key -> Column.absent(steps));
-          requireFree(isOneToOne ? isTaken[i] : Column.isPresent(result[i]));
-          isTaken[i] = true;
-          result[i] = value;
+          BitSet taken =
+              matched.computeIfAbsent(isOneToOne ? group.labels : labels, key -> new BitSet());
+          requireFree(taken.get(i));
+          taken.set(i);
+          if (Column.isPresent(value)) {
+            results.computeIfAbsent(labels, key -> Column.absent(steps))[i] = value;
+          }
         }
       }
     }

@@ -117,8 +117,8 @@ class PromqlEngineTest {
     assertThatThrownBy(() -> instant("a + on (job) b"))
         .hasMessage(
             "found duplicate series for the match group {job=\"x\"} on the right hand-side of the"
-                + " operation: [{__name__=\"b\", job=\"x\", n=\"2\"}, {__name__=\"b\", job=\"x\","
-                + " n=\"1\"}];many-to-many matching not allowed: matching labels must be unique on"
+                + " operation: [{__name__=\"b\", job=\"x\", n=\"1\"}, {__name__=\"b\", job=\"x\","
+                + " n=\"2\"}];many-to-many matching not allowed: matching labels must be unique on"
                 + " one side");
     assertThatThrownBy(() -> instant("b + on (job) a"))
         .hasMessage(
