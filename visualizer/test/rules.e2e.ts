@@ -93,7 +93,7 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
 test("a result that is gone says so", async ({ open }) => {
   const page = await open("/rules?tuning=00000000");
 
-  await page.getByText("A server keeps a judgement until it ends").waitFor();
+  await page.getByText("A server keeps a judgement for 90 days").waitFor();
 });
 
 async function choose(page: Page, scenario: string): Promise<void> {

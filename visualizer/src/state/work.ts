@@ -19,6 +19,9 @@ type Progress<Kind extends keyof Routes> = Answer<Routes[Kind]>;
 
 const isOver = (progress: { readonly over: boolean } | undefined) => progress?.over === true;
 
+/** The job is unknown, has expired or was interrupted: its last progress no longer applies. */
+const isGone = (error: Problem | null) => error?.status === 404 || error?.status === 410;
+
 /** How far a work is that the server does, until it is over; and how to end it before. */
 export function useWork<Kind extends keyof Routes>(kind: Kind, id: string | null) {
   const details = () => ({ path: { [kind]: id ?? "" }, token: tokenFor("server") });
@@ -30,7 +33,7 @@ export function useWork<Kind extends keyof Routes>(kind: Kind, id: string | null
     queryFn: () => ask(route, details()),
     enabled: id !== null,
     refetchInterval: ({ state }) =>
-      isOver(state.data) || state.error?.status === 404 ? false : LOOK_AGAIN_MILLIS,
+      isOver(state.data) || isGone(state.error) ? false : LOOK_AGAIN_MILLIS,
   });
   const stop = useMutation({
     mutationFn: () => ask(route, details(), "delete"),
@@ -38,7 +41,7 @@ export function useWork<Kind extends keyof Routes>(kind: Kind, id: string | null
       queries.setQueryData(queryKey, left);
     },
   });
-  return {
+  const work = {
     data,
     error,
     refetch,
@@ -47,4 +50,8 @@ export function useWork<Kind extends keyof Routes>(kind: Kind, id: string | null
     },
     isStopping: stop.isPending || stop.isSuccess,
   };
+  if (isGone(error)) {
+    work.data = undefined;
+  }
+  return work;
 }

@@ -30,7 +30,7 @@ export function SweepResult(props: { id: string }) {
     >
       {error && !data && (
         <Trouble problem={error}>
-          {error.status === 404 && <p>Sweeps are forgotten when their server stops.</p>}
+          {error.status === 404 && <p>A server keeps a sweep for 90 days.</p>}
           <Link href={sweepAddress(NEW_SWEEP)}>Begin another</Link>
         </Trouble>
       )}

@@ -11,7 +11,7 @@ export function Lost(props: { problem: Problem | null; what: string; retry: () =
   if (problem.status === 404) {
     return (
       <Trouble problem={problem}>
-        <p>A server keeps a {what} until it ends. Ask for it again: the same seeds say the same.</p>
+        <p>A server keeps a {what} for 90 days. Ask for it again: the same seeds say the same.</p>
       </Trouble>
     );
   }

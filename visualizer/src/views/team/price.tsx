@@ -10,7 +10,7 @@ export function Price(props: { id: string }) {
   if (!data) {
     return error ? (
       <Trouble problem={error}>
-        {error.status === 404 && <p>The server has forgotten this price. Ask for it again.</p>}
+        {error.status === 404 && <p>A server keeps a price for 90 days. Ask for it again.</p>}
       </Trouble>
     ) : (
       <p className={styles.hint}>Looking for it ...</p>

@@ -8,11 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.ledger.Decision;
-import dev.skew.rehearse.ledger.LedgerJson;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.Trade;
-import dev.skew.serve.sweep.TradeProgress;
 import dev.skew.serve.sweep.Workload;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -41,7 +40,11 @@ final class DebtEndpoints {
     return List.of(
         new Endpoint(GET, "/api/debts", Access.SERVER, this::list),
         new Endpoint(POST, "/api/debts", Access.SERVER, this::begin),
-        new Endpoint(GET, "/api/debts/{debt}", Access.SERVER, call -> show(sweeps.price(id(call)))),
+        new Endpoint(
+            GET,
+            "/api/debts/{debt}",
+            Access.SERVER,
+            call -> JobResponses.json(sweeps.price(id(call)))),
         new Endpoint(DELETE, "/api/debts/{debt}", Access.SERVER, this::cancel));
   }
 
@@ -69,12 +72,14 @@ final class DebtEndpoints {
    * @param scenario the workload, where it is not the one that the decision names
    * @param firstSeed 1 unless given
    * @param lastSeed included; 10 unless given
+   * @param model overrides the scenario's model version
    */
   record DebtOrder(
       @Nullable String decision,
       @Nullable JsonNode scenario,
       @Nullable Long firstSeed,
-      @Nullable Long lastSeed) {}
+      @Nullable Long lastSeed,
+      @Nullable Integer model) {}
 
   private CompletionStage<HttpResponse> begin(Call call) {
     return call.json(DebtOrder.class)
@@ -109,18 +114,21 @@ final class DebtEndpoints {
             order.scenario() == null
                 ? TextNode.valueOf(DebtFolder.scenarioBeside(decision.scenario()))
                 : order.scenario());
-    Workload without = new Workload(named.file(), named.text());
+    Scenario scenario = founder.read(named.under(order.model()));
+    int model = scenario.model().number();
+    Workload without = new Workload(named.file(), named.text(), model);
     Workload with;
     try {
       with =
           new Workload(
-              named.file() + " with the decision", decision.applyTo(named.file(), named.text()));
+              named.file() + " with the decision",
+              decision.applyTo(named.file(), named.text()),
+              model);
     } catch (BadFileException e) {
       throw unreadable(e);
     }
-    founder.read(with.file(), with.text());
-    return new Trade(
-        decision, founder.read(without.file(), without.text()).duration(), without, with);
+    founder.read(new ScenarioFolder.Named(with.file(), with.text(), scenario.model()));
+    return new Trade(decision, scenario.duration(), without, with);
   }
 
   private static Decision read(String file, String text) {
@@ -141,27 +149,7 @@ final class DebtEndpoints {
   }
 
   private CompletionStage<HttpResponse> cancel(Call call) {
-    return show(sweeps.cancel(id(call)).thenCompose(canceled -> sweeps.price(id(call))));
-  }
-
-  /** The ledger is there as soon as two seeds are, and gets surer with each. */
-  private static CompletionStage<HttpResponse> show(CompletionStage<TradeProgress> asked) {
-    return asked.thenApply(
-        progress ->
-            Bodies.json(
-                json -> {
-                  json.writeStringField("id", progress.sweep().id());
-                  json.writeNumberField("runs", progress.sweep().seeds());
-                  json.writeNumberField("done", progress.sweep().done());
-                  json.writeBooleanField("over", progress.sweep().isOver());
-                  json.writeObjectField("stoppedSeed", progress.stoppedSeed());
-                  if (progress.ledger() == null) {
-                    json.writeNullField("ledger");
-                  } else {
-                    json.writeObjectFieldStart("ledger");
-                    LedgerJson.write(json, progress.ledger());
-                    json.writeEndObject();
-                  }
-                }));
+    return JobResponses.json(
+        sweeps.cancel(id(call)).thenCompose(canceled -> sweeps.price(id(call))));
   }
 }

@@ -1,7 +1,10 @@
 package dev.skew.serve.http;
 
 import dev.skew.rehearse.handbook.Handbook;
+import dev.skew.serve.journal.JournalException;
+import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sweep.DurableJobs;
 import dev.skew.serve.sweep.Searches;
 import dev.skew.serve.sweep.Sweeps;
 import java.time.Duration;
@@ -45,7 +48,8 @@ public final class HttpServer {
     Neighbours neighbours = new Neighbours(system, url);
     ScenarioFolder scenarios = new ScenarioFolder(settings.scenarios());
     Founder founder = new Founder(sandboxes, settings.limits());
-    Sweeps sweeps = new Sweeps(system, Runtime.getRuntime().availableProcessors());
+    DurableJobs jobs = new DurableJobs(system, journal(system));
+    Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
     DrillEndpoints drill = new DrillEndpoints(sandboxes, blocking);
     this.endpoints =
         Stream.of(
@@ -59,7 +63,7 @@ public final class HttpServer {
                         new CommandRate(settings.limits().commandRate()))
                     .all(),
                 new SweepEndpoints(sweeps, scenarios, founder).all(),
-                new SearchEndpoints(new Searches(system), scenarios, founder).all(),
+                new SearchEndpoints(new Searches(system, jobs), scenarios, founder).all(),
                 new DebtEndpoints(sweeps, new DebtFolder(settings.scenarios()), scenarios, founder)
                     .all(),
                 new TuningEndpoints(sweeps, scenarios, founder).all(),
@@ -84,6 +88,14 @@ public final class HttpServer {
             settings,
             metrics,
             Materializer.createMaterializer(system));
+  }
+
+  private static JournalSettings journal(ActorSystem<?> system) {
+    try {
+      return JournalSettings.from(system.settings().config());
+    } catch (JournalException e) {
+      throw new IllegalArgumentException("the actor system has no valid journal settings", e);
+    }
   }
 
   /** Everything that programs can ask. */

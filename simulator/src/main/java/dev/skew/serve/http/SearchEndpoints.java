@@ -9,12 +9,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.PromiseKind;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.serve.http.Endpoint.Access;
-import dev.skew.serve.sweep.SearchProgress;
 import dev.skew.serve.sweep.Searches;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -49,12 +48,12 @@ final class SearchEndpoints {
             GET,
             "/api/searches/{search}",
             Access.SERVER,
-            call -> show(searches.progress(id(call)))),
+            call -> JobResponses.json(searches.progress(id(call)))),
         new Endpoint(
             DELETE,
             "/api/searches/{search}",
             Access.SERVER,
-            call -> show(searches.cancel(id(call)))));
+            call -> JobResponses.json(searches.cancel(id(call)))));
   }
 
   /**
@@ -66,6 +65,7 @@ final class SearchEndpoints {
    * @param grace how long users may be served badly before somebody is paged; 2m unless given
    * @param runs 200 unless given
    * @param seed 1 unless given
+   * @param model overrides the scenario's model version
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SearchOrder(
@@ -74,22 +74,23 @@ final class SearchEndpoints {
       @Nullable List<String> promises,
       @Nullable String grace,
       @Nullable Integer runs,
-      @Nullable Long seed) {}
+      @Nullable Long seed,
+      @Nullable Integer model) {}
 
   private CompletionStage<HttpResponse> begin(Call call) {
     return call.json(SearchOrder.class)
         .thenCompose(
             order -> {
-              ScenarioFolder.Named named = scenarios.resolve(order.scenario());
-              Scenario scenario = founder.read(named.file(), named.text());
-              SearchRequest request = request(order, named, scenario.duration());
+              ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
+              Scenario scenario = founder.read(named);
+              SearchRequest request = request(order, named, scenario.duration(), scenario.model());
               return Answers.begun(
                   "/api/searches", id -> searches.begin(id, Bodies.text(order), request, scenario));
             });
   }
 
   private static SearchRequest request(
-      SearchOrder order, ScenarioFolder.Named scenario, Duration duration) {
+      SearchOrder order, ScenarioFolder.Named scenario, Duration duration, Model model) {
     int runs = order.runs() == null ? USUAL_RUNS : order.runs();
     if (runs < 1 || runs > MOST_RUNS) {
       throw new Problem(
@@ -102,7 +103,7 @@ final class SearchEndpoints {
         scenario.file(),
         scenario.text(),
         promises,
-        isWatched ? rules(order.rules()) : List.of(),
+        isWatched ? rules(order.rules(), model) : List.of(),
         order.rules() == null ? "the shipped rules" : "the rules",
         isWatched ? grace(order.grace(), duration) : duration,
         runs,
@@ -126,9 +127,9 @@ final class SearchEndpoints {
     return promises;
   }
 
-  private static List<RuleGroup> rules(@Nullable String text) {
+  private static List<RuleGroup> rules(@Nullable String text, Model model) {
     if (text == null) {
-      return RulePack.standard();
+      return model.rules();
     }
     try {
       return RuleFile.read("rules", text, RuleFile.Dialect.DEFAULT).groups();
@@ -156,21 +157,5 @@ final class SearchEndpoints {
 
   private static String id(Call call) {
     return call.variable("search");
-  }
-
-  private static CompletionStage<HttpResponse> show(CompletionStage<SearchProgress> asked) {
-    return asked.thenApply(
-        progress ->
-            Bodies.json(
-                json -> {
-                  json.writeStringField("id", progress.id());
-                  json.writeFieldName("order");
-                  json.writeRawValue(progress.order());
-                  json.writeNumberField("runs", progress.asked());
-                  json.writeBooleanField("over", progress.isOver());
-                  json.writeStringField("problem", progress.problem());
-                  json.writeFieldName("result");
-                  json.writeRawValue(progress.result() == null ? "null" : progress.result());
-                }));
   }
 }

@@ -6,9 +6,8 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.http.Endpoint.Access;
-import dev.skew.serve.sweep.SeedRun;
-import dev.skew.serve.sweep.SweepProgress;
 import dev.skew.serve.sweep.Sweeps;
+import dev.skew.serve.sweep.Workload;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,11 +35,17 @@ final class SweepEndpoints {
     return List.of(
         new Endpoint(POST, "/api/sweeps", Access.SERVER, this::begin),
         new Endpoint(
-            GET, "/api/sweeps/{sweep}", Access.SERVER, call -> show(sweeps.progress(id(call)))),
+            GET,
+            "/api/sweeps/{sweep}",
+            Access.SERVER,
+            call -> JobResponses.json(sweeps.progress(id(call)))),
         new Endpoint(GET, "/api/sweeps/{sweep}/scenario", Access.SERVER, this::scenario),
         new Endpoint(GET, "/api/sweeps/{sweep}/runs", Access.SERVER, this::runs),
         new Endpoint(
-            DELETE, "/api/sweeps/{sweep}", Access.SERVER, call -> show(sweeps.cancel(id(call)))));
+            DELETE,
+            "/api/sweeps/{sweep}",
+            Access.SERVER,
+            call -> JobResponses.json(sweeps.cancel(id(call)))));
   }
 
   /**
@@ -49,16 +54,25 @@ final class SweepEndpoints {
    * @param scenario a name, the text of a scenario file, or the same as an object
    * @param firstSeed 1 unless given
    * @param lastSeed included
+   * @param model overrides the scenario's model version
    */
   record SweepOrder(
-      @Nullable JsonNode scenario, @Nullable Long firstSeed, @Nullable Long lastSeed) {}
+      @Nullable JsonNode scenario,
+      @Nullable Long firstSeed,
+      @Nullable Long lastSeed,
+      @Nullable Integer model) {}
 
   private CompletionStage<HttpResponse> begin(Call call) {
     return call.json(SweepOrder.class)
         .thenCompose(
             order -> {
-              ScenarioFolder.Named scenario = scenarios.resolve(order.scenario());
-              String name = founder.nameOf(scenario);
+              ScenarioFolder.Named scenario =
+                  scenarios.resolve(order.scenario()).under(order.model());
+              Workload workload =
+                  new Workload(
+                      founder.nameOf(scenario),
+                      scenario.text(),
+                      founder.read(scenario).model().number());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               if (order.lastSeed() == null) {
                 throw new Problem(StatusCodes.BAD_REQUEST, "lastSeed is missing: such as 200");
@@ -72,8 +86,7 @@ final class SweepEndpoints {
                             .formatted(first, last, count, MOST_SEEDS))
                     .with("limit", MOST_SEEDS);
               }
-              return Answers.begun(
-                  "/api/sweeps", id -> sweeps.begin(id, name, scenario.text(), first, last));
+              return Answers.begun("/api/sweeps", id -> sweeps.begin(id, workload, first, last));
             });
   }
 
@@ -81,28 +94,9 @@ final class SweepEndpoints {
     return call.variable("sweep");
   }
 
-  private static CompletionStage<HttpResponse> show(CompletionStage<SweepProgress> asked) {
-    return asked.thenApply(
-        progress ->
-            Bodies.json(
-                json -> {
-                  json.writeStringField("id", progress.id());
-                  json.writeStringField("scenario", progress.scenario());
-                  json.writeNumberField("seeds", progress.seeds());
-                  json.writeNumberField("done", progress.done());
-                  json.writeNumberField("failed", progress.failed());
-                  json.writeObjectField("firstFailingSeed", progress.firstFailingSeed());
-                  json.writeBooleanField("over", progress.isOver());
-                }));
-  }
-
   /** What is swept, to have one of its runs again whatever became of the file. */
   private CompletionStage<HttpResponse> scenario(Call call) {
-    return sweeps
-        .progress(id(call))
-        .thenCompose(
-            sweep ->
-                ServerEndpoints.answer("application/yaml; charset=UTF-8", sweep.scenarioText()));
+    return JobResponses.of("application/yaml; charset=UTF-8", sweeps.scenario(id(call)));
   }
 
   /** One line for each run that is done, as {@code skew run --format json} writes them. */
@@ -114,13 +108,9 @@ final class SweepEndpoints {
       return CompletableFuture.failedFuture(
           new Problem(StatusCodes.BAD_REQUEST, "from is how many to leave out, such as 100"));
     }
-    return sweeps
-        .runs(id(call), call.flag("failed"), from, RUNS_A_PAGE)
-        .thenCompose(
-            runs ->
-                ServerEndpoints.answer(
-                    "application/x-ndjson",
-                    String.join(
-                        "", runs.stream().map(SeedRun::json).map(run -> run + "\n").toList())));
+    return JobResponses.of(
+        "application/x-ndjson",
+        sweeps.runs(
+            id(call), call.flag("failed"), from < 0 ? Integer.MAX_VALUE : from, RUNS_A_PAGE));
   }
 }

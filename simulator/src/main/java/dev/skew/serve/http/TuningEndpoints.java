@@ -19,7 +19,6 @@ import dev.skew.rehearse.tune.Tuning.Seeds;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.TuningOrder;
-import dev.skew.serve.sweep.TuningProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -47,12 +46,15 @@ final class TuningEndpoints {
         new Endpoint(GET, "/api/rules", Access.SERVER, this::shipped),
         new Endpoint(POST, "/api/tunings", Access.SERVER, this::begin),
         new Endpoint(
-            GET, "/api/tunings/{tuning}", Access.SERVER, call -> show(sweeps.tuning(id(call)))),
+            GET,
+            "/api/tunings/{tuning}",
+            Access.SERVER,
+            call -> JobResponses.json(sweeps.tuning(id(call)))),
         new Endpoint(
             DELETE,
             "/api/tunings/{tuning}",
             Access.SERVER,
-            call -> show(sweeps.cancelTuning(id(call)))));
+            call -> JobResponses.json(sweeps.cancelTuning(id(call)))));
   }
 
   private CompletionStage<HttpResponse> shipped(Call call) {
@@ -80,6 +82,7 @@ final class TuningEndpoints {
    * @param scenario a name, the text of a scenario file, or the same as an object
    * @param firstSeed 1 unless given
    * @param lastSeed included; twenty seeds unless given
+   * @param model overrides the scenario's model version
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record TuneOrder(
@@ -89,7 +92,8 @@ final class TuningEndpoints {
       @Nullable String require,
       @Nullable JsonNode scenario,
       @Nullable Long firstSeed,
-      @Nullable Long lastSeed) {}
+      @Nullable Long lastSeed,
+      @Nullable Integer model) {}
 
   private CompletionStage<HttpResponse> begin(Call call) {
     return call.json(TuneOrder.class)
@@ -133,8 +137,8 @@ final class TuningEndpoints {
   }
 
   private Scenario scenario(TuneOrder order) {
-    ScenarioFolder.Named named = scenarios.resolve(order.scenario());
-    Scenario scenario = founder.read(named.file(), named.text());
+    ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
+    Scenario scenario = founder.read(named);
     if (new Rehearsal(new Simulation(), scenario).faults().isEmpty()) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
@@ -159,25 +163,5 @@ final class TuningEndpoints {
 
   private static String id(Call call) {
     return call.variable("tuning");
-  }
-
-  private static CompletionStage<HttpResponse> show(CompletionStage<TuningProgress> asked) {
-    return asked.thenApply(
-        progress ->
-            Bodies.json(
-                json -> {
-                  json.writeStringField("id", progress.id());
-                  json.writeFieldName("order");
-                  json.writeRawValue(progress.order());
-                  json.writeStringField("scenario", progress.scenario());
-                  json.writeNumberField("seeds", progress.seeds());
-                  json.writeNumberField("done", progress.done());
-                  json.writeBooleanField("over", progress.isOver());
-                  json.writeObjectField("problem", progress.problem());
-                  TuningProgress.Outcome outcome = progress.outcome();
-                  json.writeFieldName("result");
-                  json.writeRawValue(outcome == null ? "null" : outcome.report());
-                  json.writeStringField("better", outcome == null ? null : outcome.better());
-                }));
   }
 }

@@ -14,16 +14,18 @@ import java.util.regex.Pattern;
 /** The tables of a journal, with the version that says which program can use them. */
 public final class JournalSchema {
 
-  /** Grows with every change of the tables. */
-  private static final int VERSION = 1;
+  /**
+   * Grows with every change of the tables or their contents; {@code migration-N.sql} leads to N.
+   */
+  private static final int VERSION = 2;
 
   private static final Pattern STATEMENT_END = Pattern.compile(";\\s*");
 
   private JournalSchema() {}
 
   /**
-   * Creates the tables, or makes sure that those which are there are the right ones. To be called
-   * before the actor system starts, by as many processes at once as like to.
+   * Creates the tables, or migrates existing ones in a single transaction. To be called before the
+   * actor system starts, by as many processes at once as like to.
    */
   public static void prepare(JournalSettings settings) throws JournalException {
     try (Connection connection = settings.connect();
@@ -34,6 +36,10 @@ public final class JournalSchema {
         createTables(settings, sql);
       }
       int version = version(sql);
+      for (int next = version + 1; next <= VERSION; next++) {
+        execute("migration-" + next + ".sql", sql);
+        sql.execute("UPDATE journal_version SET version = " + next);
+      }
       connection.commit();
       if (version > VERSION) {
         throw new JournalException(
@@ -53,11 +59,15 @@ public final class JournalSchema {
   }
 
   private static void createTables(JournalSettings settings, Statement sql) throws SQLException {
-    for (String statement : STATEMENT_END.splitAsStream(read(settings.script())).toList()) {
+    execute(settings.script(), sql);
+    sql.execute("CREATE TABLE journal_version (version INTEGER NOT NULL)");
+    sql.execute("INSERT INTO journal_version VALUES (1)");
+  }
+
+  private static void execute(String script, Statement sql) throws SQLException {
+    for (String statement : STATEMENT_END.splitAsStream(read(script)).toList()) {
       sql.execute(statement);
     }
-    sql.execute("CREATE TABLE journal_version (version INTEGER NOT NULL)");
-    sql.execute("INSERT INTO journal_version VALUES (" + VERSION + ")");
   }
 
   private static int version(Statement sql) throws SQLException {

@@ -1,7 +1,11 @@
 package dev.skew.serve.sweep;
 
 import dev.skew.serve.sandbox.Sent;
+import dev.skew.serve.sweep.JobStore.Resource;
+import dev.skew.serve.sweep.JobStore.Row;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -16,15 +20,16 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
   sealed interface Command {}
 
   /** Say how far it is. */
-  record Ask(ActorRef<SearchProgress> replyTo) implements Command, Sent {}
+  record Ask(ActorRef<JobReply> replyTo) implements Command, Sent {}
 
   /** Try no more, and say how far it came. */
-  record Cancel(ActorRef<SearchProgress> replyTo) implements Command, Sent {}
+  record Cancel(ActorRef<JobReply> replyTo) implements Command, Sent {}
 
   /** The worker knows more. */
   record Known(SearchProgress progress) implements Command {}
 
   private final AtomicBoolean isWanted;
+  private final Consumer<List<Row>> onFinished;
   private SearchProgress progress;
 
   /**
@@ -32,14 +37,20 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
    *
    * @param isWanted is looked at by the worker
    */
-  static Behavior<Command> create(SearchProgress first, AtomicBoolean isWanted) {
-    return Behaviors.setup(context -> new SearchDesk(context, first, isWanted));
+  static Behavior<Command> create(
+      SearchProgress first, AtomicBoolean isWanted, Consumer<List<Row>> onFinished) {
+    return Behaviors.setup(context -> new SearchDesk(context, first, isWanted, onFinished));
   }
 
-  private SearchDesk(ActorContext<Command> context, SearchProgress first, AtomicBoolean isWanted) {
+  private SearchDesk(
+      ActorContext<Command> context,
+      SearchProgress first,
+      AtomicBoolean isWanted,
+      Consumer<List<Row>> onFinished) {
     super(context);
     this.progress = first;
     this.isWanted = isWanted;
+    this.onFinished = onFinished;
   }
 
   /** Where one search is found, from any server. */
@@ -56,8 +67,8 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
         .build();
   }
 
-  private Behavior<Command> answer(ActorRef<SearchProgress> replyTo) {
-    replyTo.tell(progress);
+  private Behavior<Command> answer(ActorRef<JobReply> replyTo) {
+    replyTo.tell(new JobReply(progress.isOver(), JobJson.of(progress)));
     return this;
   }
 
@@ -68,6 +79,9 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
 
   private Behavior<Command> onKnown(Known known) {
     progress = known.progress();
+    if (progress.isOver()) {
+      onFinished.accept(List.of(Row.of(Resource.STATUS, JobJson.of(progress))));
+    }
     return this;
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.serve.sweep;
 
-import dev.skew.serve.sandbox.Sent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param problem why nothing can be found; null where something can
  * @param result what is known as {@code skew search --format json} has it; null before it begins
  */
-public record SearchProgress(
+record SearchProgress(
     String id,
+    int model,
     String order,
     int asked,
     boolean isOver,
     @Nullable String problem,
-    @Nullable String result)
-    implements Sent {}
+    @Nullable String result) {}

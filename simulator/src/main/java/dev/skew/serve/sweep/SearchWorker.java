@@ -47,7 +47,8 @@ final class SearchWorker {
       String json = result == null ? null : json(result);
       desk.tell(
           new SearchDesk.Known(
-              new SearchProgress(id, order, request.runs(), isOver, problem, json)));
+              new SearchProgress(
+                  id, scenario.model().number(), order, request.runs(), isOver, problem, json)));
     }
   }
 

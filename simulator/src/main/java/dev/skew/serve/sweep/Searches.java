@@ -2,23 +2,22 @@ package dev.skew.serve.sweep;
 
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.SearchRequest;
+import dev.skew.serve.sweep.JobStore.Query;
+import dev.skew.serve.sweep.JobStore.Resource;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/**
- * The searches for faults that a server was asked for. It does one at a time; the others wait. They
- * end with it.
- */
+/** The searches for faults that a server was asked for. It does one at a time; the others wait. */
 public final class Searches {
 
-  private final Jobs jobs;
+  private final DurableJobs jobs;
   private final ActorRef<SearchWorker.Work> worker;
 
-  public Searches(ActorSystem<?> system) {
-    this.jobs = new Jobs(system);
+  public Searches(ActorSystem<?> system, DurableJobs jobs) {
+    this.jobs = jobs;
     this.worker =
         system.systemActorOf(
             SearchWorker.create(),
@@ -36,19 +35,21 @@ public final class Searches {
   public CompletionStage<?> begin(
       String id, String order, SearchRequest request, Scenario scenario) {
     AtomicBoolean isWanted = new AtomicBoolean(true);
-    SearchProgress first = new SearchProgress(id, order, request.runs(), false, null, null);
-    return jobs.begin(SearchDesk.keyOf(id), SearchDesk.create(first, isWanted))
+    SearchProgress first =
+        new SearchProgress(id, scenario.model().number(), order, request.runs(), false, null, null);
+    return jobs.begin(
+            SearchDesk.keyOf(id), onFinished -> SearchDesk.create(first, isWanted, onFinished))
         .thenAccept(
             desk ->
                 worker.tell(new SearchWorker.Work(id, order, request, scenario, isWanted, desk)));
   }
 
-  public CompletionStage<SearchProgress> progress(String id) {
-    return jobs.ask(SearchDesk.keyOf(id), SearchDesk.Ask::new);
+  public CompletionStage<String> progress(String id) {
+    return jobs.read(SearchDesk.keyOf(id), Query.of(Resource.STATUS), SearchDesk.Ask::new);
   }
 
   /** Lets no more runs begin; what was found stays. */
-  public CompletionStage<SearchProgress> cancel(String id) {
-    return jobs.ask(SearchDesk.keyOf(id), SearchDesk.Cancel::new);
+  public CompletionStage<String> cancel(String id) {
+    return jobs.read(SearchDesk.keyOf(id), Query.of(Resource.STATUS), SearchDesk.Cancel::new);
   }
 }

@@ -3,15 +3,23 @@ package dev.skew.serve.sweep;
 import dev.skew.rehearse.ledger.Ledger;
 import dev.skew.rehearse.ledger.Toll;
 import dev.skew.serve.sandbox.Sent;
+import dev.skew.serve.sweep.JobStore.Query;
+import dev.skew.serve.sweep.JobStore.Resource;
+import dev.skew.serve.sweep.JobStore.Row;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Terminated;
@@ -36,19 +44,11 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
   /** A run has come to its end. */
   record Done(ActorRef<SweepWorker.Command> worker, SeedRun run) implements Command {}
 
-  /** Say how far it is. */
-  record Ask(ActorRef<SweepProgress> replyTo) implements Command {}
-
-  /** Say what came of some seeds, in their order. */
-  record Read(boolean failedOnly, int from, int most, ActorRef<Runs> replyTo) implements Command {}
-
-  record Runs(List<SeedRun> runs) implements Sent {}
-
-  /** Say what a decision costs, as far as that is known. */
-  record Price(ActorRef<TradeProgress> replyTo) implements Command {}
+  /** Requests a resource. */
+  record Read(Query query, ActorRef<JobReply> replyTo) implements Command {}
 
   /** Hand out no more, and say how far it is. */
-  record Cancel(ActorRef<SweepProgress> replyTo) implements Command {}
+  record Cancel(ActorRef<JobReply> replyTo) implements Command {}
 
   /**
    * One run.
@@ -64,15 +64,20 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
   private final Deque<Task> waiting = new ArrayDeque<>();
   private final Map<ActorRef<SweepWorker.Command>, Task> underWay = new HashMap<>();
   private final TreeMap<Task, SeedRun> runs = new TreeMap<>(BY_SEED);
+  private final Set<ActorRef<SweepWorker.Command>> idle = new LinkedHashSet<>();
+  private final Consumer<List<Row>> onFinished;
+  private boolean isCancelled;
+  private boolean isOver;
 
-  static Behavior<Command> create(SweepOrder order) {
-    return Behaviors.setup(context -> new Sweep(context, order));
+  static Behavior<Command> create(SweepOrder order, Consumer<List<Row>> onFinished) {
+    return Behaviors.setup(context -> new Sweep(context, order, onFinished));
   }
 
-  private Sweep(ActorContext<Command> context, SweepOrder order) {
+  private Sweep(ActorContext<Command> context, SweepOrder order, Consumer<List<Row>> onFinished) {
     super(context);
     this.order = order;
-    for (long seed = order.firstSeed(); seed <= order.lastSeed(); seed++) {
+    this.onFinished = onFinished;
+    for (long seed : order.seeds()) {
       for (int workload = 0; workload < order.workloads().size(); workload++) {
         waiting.add(new Task(seed, workload));
       }
@@ -88,25 +93,37 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Idle.class, idle -> handOut(idle.worker()))
+        .onMessage(Idle.class, offer -> onIdle(offer.worker()))
         .onMessage(Done.class, this::onDone)
-        .onMessage(Ask.class, ask -> tell(ask.replyTo()))
         .onMessage(Read.class, this::onRead)
-        .onMessage(Price.class, this::onPrice)
         .onMessage(Cancel.class, this::onCancel)
         .onSignal(Terminated.class, this::onTerminated)
         .build();
   }
 
-  private Behavior<Command> handOut(ActorRef<SweepWorker.Command> worker) {
-    Task task = waiting.poll();
-    if (task != null) {
-      if (underWay.put(worker, task) == null) {
-        getContext().watch(worker);
-      }
+  /** A worker offers itself whenever any sweep starts, possibly before it receives its task. */
+  private Behavior<Command> onIdle(ActorRef<SweepWorker.Command> worker) {
+    if (!underWay.containsKey(worker)) {
+      getContext().watch(worker);
+      idle.add(worker);
+    }
+    return advance();
+  }
+
+  /** Assigns waiting tasks to idle workers, and reports the result once no task is left. */
+  private Behavior<Command> advance() {
+    while (!waiting.isEmpty() && !idle.isEmpty()) {
+      ActorRef<SweepWorker.Command> worker = idle.iterator().next();
+      idle.remove(worker);
+      Task task = waiting.remove();
+      underWay.put(worker, task);
       worker.tell(
           new SweepWorker.Work(
               order.workloads().get(task.workload()), task.seed(), getContext().getSelf()));
+    }
+    if (!isOver && waiting.isEmpty() && underWay.isEmpty()) {
+      isOver = true;
+      onFinished.accept(Stream.of(Resource.values()).flatMap(this::rows).toList());
     }
     return this;
   }
@@ -114,28 +131,20 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
   private Behavior<Command> onDone(Done done) {
     Task task = underWay.remove(done.worker());
     if (task != null) { // else it was held for dead, and another one does it
-      getContext().unwatch(done.worker());
       runs.put(task, done.run());
     }
-    return handOut(done.worker());
+    return onIdle(done.worker());
   }
 
   /** Its server is gone; the seed is for the next who has time. */
   private Behavior<Command> onTerminated(Terminated ended) {
-    Task task = underWay.remove(ended.getRef().<SweepWorker.Command>unsafeUpcast());
-    if (task != null) {
+    ActorRef<SweepWorker.Command> worker = ended.getRef().unsafeUpcast();
+    idle.remove(worker);
+    Task task = underWay.remove(worker);
+    if (task != null && !isCancelled) {
       waiting.addFirst(task);
-      getContext() // whoever was sent away is called again
-          .getSystem()
-          .receptionist()
-          .tell(Receptionist.register(KEY, getContext().getSelf()));
     }
-    return this;
-  }
-
-  private Behavior<Command> tell(ActorRef<SweepProgress> asker) {
-    asker.tell(progress());
-    return this;
+    return advance();
   }
 
   private SweepProgress progress() {
@@ -144,20 +153,20 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
         runs.values().stream().filter(run -> !run.passed()).mapToLong(SeedRun::seed).findFirst();
     return new SweepProgress(
         order.id(),
+        order.workloads().get(0).model(),
         order.workloads().get(0).file(),
-        order.workloads().get(0).text(),
         (order.lastSeed() - order.firstSeed() + 1) * order.workloads().size(),
         runs.size(),
         failed,
         first.isPresent() ? first.getAsLong() : null,
-        waiting.isEmpty() && underWay.isEmpty());
+        isOver);
   }
 
-  private Behavior<Command> onPrice(Price price) {
+  private TradeProgress price() {
     List<Toll> without = new ArrayList<>();
     List<Toll> with = new ArrayList<>();
     Long stopped = null;
-    for (long seed = order.firstSeed(); seed <= order.lastSeed(); seed++) {
+    for (long seed : order.seeds()) {
       SeedRun one = runs.get(new Task(seed, 0));
       SeedRun other = runs.get(new Task(seed, 1));
       if (one != null && other != null) {
@@ -174,23 +183,35 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
         trade == null || with.size() < 2
             ? null
             : Ledger.of(trade.decision(), trade.duration(), without, with);
-    price.replyTo().tell(new TradeProgress(progress(), ledger, stopped));
-    return this;
+    return new TradeProgress(progress(), ledger, stopped);
+  }
+
+  private Stream<Row> rows(Resource resource) {
+    return switch (resource) {
+      case STATUS -> Stream.of(Row.of(resource, JobJson.of(progress())));
+      case LEDGER -> Stream.of(Row.of(resource, JobJson.of(price())));
+      case SCENARIO -> Stream.of(Row.of(resource, order.workloads().get(0).text()));
+      case RUNS -> runs.values().stream().map(run -> new Row(resource, !run.passed(), run.json()));
+    };
   }
 
   private Behavior<Command> onRead(Read read) {
-    List<SeedRun> some =
-        runs.values().stream()
-            .filter(run -> !read.failedOnly() || !run.passed())
-            .skip(read.from())
-            .limit(read.most())
-            .toList();
-    read.replyTo().tell(new Runs(some));
+    Query query = read.query();
+    String body =
+        rows(query.resource())
+            .filter(row -> !query.failedOnly() || row.failed())
+            .skip(query.offset())
+            .limit(query.limit())
+            .map(Row::body)
+            .collect(Collectors.joining());
+    read.replyTo().tell(new JobReply(isOver, body));
     return this;
   }
 
   private Behavior<Command> onCancel(Cancel cancel) {
+    isCancelled = true;
     waiting.clear();
-    return tell(cancel.replyTo());
+    advance();
+    return onRead(new Read(Query.of(Resource.STATUS), cancel.replyTo()));
   }
 }

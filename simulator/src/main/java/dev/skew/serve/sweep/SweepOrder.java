@@ -1,6 +1,7 @@
 package dev.skew.serve.sweep;
 
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,5 +17,9 @@ record SweepOrder(
 
   SweepOrder {
     workloads = List.copyOf(workloads);
+  }
+
+  long[] seeds() {
+    return LongStream.rangeClosed(firstSeed, lastSeed).toArray();
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.ledger.Tally;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertHistory;
@@ -129,7 +130,11 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
     try {
       return Run.begin(
           RunRequest.of(
-              ScenarioReader.read(work.workload().file(), work.workload().text()), work.seed()),
+              ScenarioReader.read(
+                  work.workload().file(),
+                  work.workload().text(),
+                  Model.of(work.workload().model())),
+              work.seed()),
           tally);
     } catch (ScenarioException e) {
       throw new IllegalStateException("a sweep was begun of a scenario that cannot be read", e);
@@ -148,7 +153,7 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
       throw new UncheckedIOException(e);
     }
     return new SeedRun(
-        report.seed(), finished.passed(), text.toString(), isWhole ? tally.of(report) : null);
+        report.seed(), finished.passed(), text + "\n", isWhole ? tally.of(report) : null);
   }
 
   private Behavior<Command> onStop() {

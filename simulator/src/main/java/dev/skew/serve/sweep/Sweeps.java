@@ -1,25 +1,27 @@
 package dev.skew.serve.sweep;
 
+import dev.skew.serve.sweep.JobStore.Query;
+import dev.skew.serve.sweep.JobStore.Resource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/** The sweeps of a cluster. They live on the server that was asked for them, and end with it. */
+/** The sweeps of a cluster. Results are JSON unless stated otherwise. */
 public final class Sweeps {
 
   private final ActorSystem<?> system;
-  private final Jobs jobs;
+  private final DurableJobs jobs;
 
   /**
    * Takes part in all sweeps.
    *
    * @param workers how many seeds this server lives through at a time
    */
-  public Sweeps(ActorSystem<?> system, int workers) {
+  public Sweeps(ActorSystem<?> system, DurableJobs jobs, int workers) {
     this.system = system;
-    this.jobs = new Jobs(system);
+    this.jobs = jobs;
     for (int i = 0; i < workers; i++) {
       system.systemActorOf(
           SweepWorker.create(),
@@ -34,11 +36,8 @@ public final class Sweeps {
    * @param id under which it is found
    * @param lastSeed included
    */
-  public CompletionStage<?> begin(
-      String id, String scenarioFile, String scenarioText, long firstSeed, long lastSeed) {
-    return begin(
-        new SweepOrder(
-            id, List.of(new Workload(scenarioFile, scenarioText)), firstSeed, lastSeed, null));
+  public CompletionStage<?> begin(String id, Workload workload, long firstSeed, long lastSeed) {
+    return begin(new SweepOrder(id, List.of(workload), firstSeed, lastSeed, null));
   }
 
   /** Begins to price a decision: a sweep over both of its workloads. */
@@ -48,48 +47,56 @@ public final class Sweeps {
   }
 
   private CompletionStage<?> begin(SweepOrder order) {
-    return jobs.begin(Sweep.keyOf(order.id()), Sweep.create(order));
+    return jobs.begin(Sweep.keyOf(order.id()), onFinished -> Sweep.create(order, onFinished));
   }
 
-  public CompletionStage<SweepProgress> progress(String id) {
-    return jobs.ask(Sweep.keyOf(id), Sweep.Ask::new);
+  public CompletionStage<String> progress(String id) {
+    return read(id, Query.of(Resource.STATUS));
+  }
+
+  /** The text of the scenario file. */
+  public CompletionStage<String> scenario(String id) {
+    return read(id, Query.of(Resource.SCENARIO));
+  }
+
+  private CompletionStage<String> read(String id, Query query) {
+    return jobs.read(Sweep.keyOf(id), query, replyTo -> new Sweep.Read(query, replyTo));
   }
 
   /**
-   * What came of some seeds that are done, in their order.
+   * What came of some seeds that are done, in their order, one line each.
    *
    * @param failedOnly whether those that passed are left aside
    */
-  public CompletionStage<List<SeedRun>> runs(String id, boolean failedOnly, int from, int most) {
-    return jobs.<Sweep.Command, Sweep.Runs>ask(
-            Sweep.keyOf(id), replyTo -> new Sweep.Read(failedOnly, from, most, replyTo))
-        .thenApply(Sweep.Runs::runs);
+  public CompletionStage<String> runs(String id, boolean failedOnly, int from, int most) {
+    return read(id, new Query(Resource.RUNS, failedOnly, from, most));
   }
 
   /** What a decision costs, as far as that is known. */
-  public CompletionStage<TradeProgress> price(String id) {
-    return jobs.ask(Sweep.keyOf(id), Sweep.Price::new);
+  public CompletionStage<String> price(String id) {
+    return read(id, Query.of(Resource.LEDGER));
   }
 
   /** Lets no more seeds begin. */
-  public CompletionStage<SweepProgress> cancel(String id) {
-    return jobs.ask(Sweep.keyOf(id), Sweep.Cancel::new);
+  public CompletionStage<String> cancel(String id) {
+    return jobs.read(Sweep.keyOf(id), Query.of(Resource.STATUS), Sweep.Cancel::new);
   }
 
   /** Begins to judge rules, one seed after the other on this server. */
   public CompletionStage<?> begin(TuningOrder order) {
     Executor blocking =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
-    return jobs.begin(Tuner.keyOf(order.id()), Tuner.create(order, blocking));
+    return jobs.begin(
+        Tuner.keyOf(order.id()), onFinished -> Tuner.create(order, blocking, onFinished));
   }
 
   /** How far a tuning is, and what came of it. */
-  public CompletionStage<TuningProgress> tuning(String id) {
-    return jobs.ask(Tuner.keyOf(id), Tuner.Ask::new);
+  public CompletionStage<String> tuning(String id) {
+    return jobs.read(Tuner.keyOf(id), Query.of(Resource.STATUS), Tuner.Ask::new);
   }
 
   /** Lets no more seeds of a tuning begin. */
-  public CompletionStage<TuningProgress> cancelTuning(String id) {
-    return jobs.ask(Tuner.keyOf(id), Tuner.Cancel::new);
+  public CompletionStage<String> cancelTuning(String id) {
+    return jobs.read(Tuner.keyOf(id), Query.of(Resource.STATUS), Tuner.Cancel::new);
   }
 }

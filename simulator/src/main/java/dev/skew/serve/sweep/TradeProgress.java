@@ -1,7 +1,6 @@
 package dev.skew.serve.sweep;
 
 import dev.skew.rehearse.ledger.Ledger;
-import dev.skew.serve.sandbox.Sent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,5 +12,4 @@ import org.jspecify.annotations.Nullable;
  * @param stoppedSeed one whose run a broken promise has stopped, so that it is left out; null for
  *     none
  */
-public record TradeProgress(
-    SweepProgress sweep, @Nullable Ledger ledger, @Nullable Long stoppedSeed) implements Sent {}
+record TradeProgress(SweepProgress sweep, @Nullable Ledger ledger, @Nullable Long stoppedSeed) {}

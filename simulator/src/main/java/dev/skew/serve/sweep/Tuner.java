@@ -1,10 +1,14 @@
 package dev.skew.serve.sweep;
 
 import dev.skew.serve.sandbox.Sent;
+import dev.skew.serve.sweep.JobStore.Resource;
+import dev.skew.serve.sweep.JobStore.Row;
 import dev.skew.serve.sweep.TuningProgress.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -20,10 +24,10 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
   sealed interface Command {}
 
   /** Say how far it is. */
-  record Ask(ActorRef<TuningProgress> replyTo) implements Command, Sent {}
+  record Ask(ActorRef<JobReply> replyTo) implements Command, Sent {}
 
   /** Begin no more seeds, and say how far it was. */
-  record Cancel(ActorRef<TuningProgress> replyTo) implements Command, Sent {}
+  record Cancel(ActorRef<JobReply> replyTo) implements Command, Sent {}
 
   /** A seed is done; the last one brings the report. */
   private record Lived(Optional<Outcome> report) implements Command {}
@@ -32,6 +36,7 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
 
   private final TuningOrder order;
   private final Executor blocking;
+  private final Consumer<List<Row>> onFinished;
   private @Nullable TuningRun run;
   private long done;
   private boolean isOver;
@@ -43,14 +48,20 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
    *
    * @param blocking where seeds are lived through
    */
-  static Behavior<Command> create(TuningOrder order, Executor blocking) {
-    return Behaviors.setup(context -> new Tuner(context, order, blocking));
+  static Behavior<Command> create(
+      TuningOrder order, Executor blocking, Consumer<List<Row>> onFinished) {
+    return Behaviors.setup(context -> new Tuner(context, order, blocking, onFinished));
   }
 
-  private Tuner(ActorContext<Command> context, TuningOrder order, Executor blocking) {
+  private Tuner(
+      ActorContext<Command> context,
+      TuningOrder order,
+      Executor blocking,
+      Consumer<List<Row>> onFinished) {
     super(context);
     this.order = order;
     this.blocking = blocking;
+    this.onFinished = onFinished;
     goOn(new TuningRun(order));
   }
 
@@ -84,8 +95,8 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
     }
     done++;
     if (lived.report().isPresent()) {
-      end(null);
       outcome = lived.report().get();
+      end(null);
     } else {
       goOn(current);
     }
@@ -109,13 +120,20 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
     isOver = true;
     run = null;
     problem = why;
+    onFinished.accept(List.of(Row.of(Resource.STATUS, status())));
   }
 
-  private Behavior<Command> tell(ActorRef<TuningProgress> asker) {
+  private Behavior<Command> tell(ActorRef<JobReply> asker) {
+    asker.tell(new JobReply(isOver, status()));
+    return this;
+  }
+
+  private String status() {
     long seeds = order.seeds().last() - order.seeds().first() + 1;
-    asker.tell(
+    return JobJson.of(
         new TuningProgress(
             order.id(),
+            order.scenario().model().number(),
             order.asked(),
             order.scenario().name(),
             seeds,
@@ -123,6 +141,5 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
             isOver,
             problem,
             outcome));
-    return this;
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.serve.sweep;
 
-import dev.skew.serve.sandbox.Sent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it ended without a result; null while there is none
  * @param outcome null until all seeds are done
  */
-public record TuningProgress(
+record TuningProgress(
     String id,
+    int model,
     String order,
     String scenario,
     long seeds,
     long done,
     boolean isOver,
     @Nullable String problem,
-    @Nullable Outcome outcome)
-    implements Sent {
+    @Nullable Outcome outcome) {
 
   /**
    * What came of it.

@@ -1,0 +1,147 @@
+package dev.skew.serve.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.skew.serve.journal.JournalSchema;
+import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.journal.PostgresServer;
+import dev.skew.serve.sweep.JobStore.Query;
+import dev.skew.serve.sweep.JobStore.Resource;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class SweepActorTest {
+  private static final ActorTestKit KIT =
+      ActorTestKit.create(
+          ConfigFactory.parseString(
+                  """
+              pekko.actor.serialization-bindings."dev.skew.serve.sandbox.Sent" = jackson-cbor
+              pekko.actor.testkit.typed.timefactor = 10
+              """)
+              .withFallback(ConfigFactory.load()));
+
+  private static final Query RUNS = new Query(Resource.RUNS, false, 0, 100);
+
+  private final TestProbe<SweepWorker.Command> worker = KIT.createTestProbe();
+  private final TestProbe<JobReply> client = KIT.createTestProbe();
+
+  @AfterAll
+  static void stop() {
+    KIT.shutdownTestKit();
+  }
+
+  @Test
+  void aWorkerThatOffersItselfTwiceLosesNoSeed() {
+    ActorRef<Sweep.Command> sweep = spawn(1, 2);
+
+    sweep.tell(new Sweep.Idle(worker.ref()));
+    sweep.tell(new Sweep.Idle(worker.ref()));
+    runSeed();
+    runSeed();
+
+    assertThat(runs(sweep)).isEqualTo(new JobReply(true, "1\n2\n"));
+  }
+
+  @Test
+  void theSeedOfALostWorkerGoesToAnIdleOne() {
+    ActorRef<Sweep.Command> sweep = spawn(1, 1);
+    TestProbe<SweepWorker.Command> lost = KIT.createTestProbe();
+    sweep.tell(new Sweep.Idle(lost.ref()));
+    sweep.tell(new Sweep.Idle(worker.ref()));
+
+    lost.stop();
+    runSeed();
+
+    assertThat(runs(sweep)).isEqualTo(new JobReply(true, "1\n"));
+  }
+
+  @Test
+  void theLargestSeedDoesNotOverflow() {
+    ActorRef<Sweep.Command> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    sweep.tell(new Sweep.Idle(worker.ref()));
+    runSeed();
+
+    assertThat(runs(sweep)).isEqualTo(new JobReply(true, Long.MAX_VALUE + "\n"));
+  }
+
+  @Test
+  void requestsAndRepliesCanBeSentToOtherServers() {
+    for (Object message :
+        List.of(
+            new Sweep.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
+            new JobReply(true, "{}"),
+            new SweepWorker.Work(new Workload("a", "b", 1), 2, spawn(1, 1)))) {
+      assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);
+    }
+  }
+
+  @Test
+  void aResultIsStoredAfterADatabaseOutage(@TempDir Path folder) throws Exception {
+    try (PostgresServer database = PostgresServer.in(folder)) {
+      JournalSettings journal =
+          JournalSettings.postgres(
+              database.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD);
+      JournalSchema.prepare(journal);
+      DurableJobs jobs = new DurableJobs(KIT.system(), journal);
+      Sweeps sweeps = new Sweeps(KIT.system(), jobs, 0);
+      jobs.begin(Sweep.keyOf("a"), onFinished -> Sweep.create(order(1, 1), onFinished))
+          .toCompletableFuture()
+          .join()
+          .tell(new Sweep.Idle(worker.ref()));
+
+      database.crash();
+      assertThat(outcome(sweeps.progress("a"))).contains("\"over\":false");
+      assertThat(outcome(sweeps.begin("b", new Workload("b", "", 1), 1, 1)))
+          .startsWith("the job was not started");
+      runSeed();
+      assertThat(outcome(sweeps.progress("a")))
+          .isEqualTo("the journal is unavailable; try again later");
+      database.start();
+
+      assertThat(outcome(sweeps.progress("a"))).contains("\"over\":true");
+      Sweeps restarted = new Sweeps(KIT.system(), new DurableJobs(KIT.system(), journal), 0);
+      assertThat(outcome(restarted.runs("a", false, 0, 100))).isEqualTo("1\n");
+    }
+  }
+
+  private static String outcome(CompletionStage<?> call) {
+    try {
+      return String.valueOf(call.toCompletableFuture().join());
+    } catch (CompletionException e) {
+      return String.valueOf(Objects.requireNonNull(e.getCause()).getMessage());
+    }
+  }
+
+  private static SweepOrder order(long first, long last) {
+    return new SweepOrder("a", List.of(new Workload("a", "", 1)), first, last, null);
+  }
+
+  private static ActorRef<Sweep.Command> spawn(long first, long last) {
+    return KIT.spawn(Sweep.create(order(first, last), rows -> {}));
+  }
+
+  private void runSeed() {
+    SweepWorker.Work work = worker.expectMessageClass(SweepWorker.Work.class);
+    work.replyTo()
+        .tell(
+            new Sweep.Done(worker.ref(), new SeedRun(work.seed(), true, work.seed() + "\n", null)));
+  }
+
+  private JobReply runs(ActorRef<Sweep.Command> sweep) {
+    sweep.tell(new Sweep.Read(RUNS, client.ref()));
+    return client.receiveMessage();
+  }
+}
