@@ -1,6 +1,6 @@
 package dev.skew.observe.ruletest;
 
-import static dev.skew.observe.ruletest.RuleTestWriter.quoted;
+import static dev.skew.kernel.text.YamlText.quoted;
 
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
@@ -50,8 +50,12 @@ record AlertFinding(String alert, long atMillis, List<String> firing, List<Strin
 
   private static String map(Map<String, String> values) {
     return values.entrySet().stream()
-        .map(each -> each.getKey() + ": " + quoted(each.getValue()))
+        .map(each -> key(each.getKey()) + ": " + quoted(each.getValue()))
         .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static String key(String name) {
+    return name.matches("(?!(?i:null)$)[A-Za-z_]\\w*") ? name : quoted(name);
   }
 
   /** An item of {@code alert_rule_test}. */

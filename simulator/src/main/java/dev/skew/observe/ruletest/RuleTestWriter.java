@@ -1,5 +1,6 @@
 package dev.skew.observe.ruletest;
 
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleGroup;
@@ -127,7 +128,7 @@ public final class RuleTestWriter {
   }
 
   private void writeTo(Appendable out, List<String> ruleFiles) throws IOException {
-    out.append("# %s, for promtool test rules.\n".formatted(run.title()));
+    out.append(YamlText.comment(run.title() + ", for promtool test rules."));
     out.append("# Every target is scraped midway between two evaluations.\n");
     out.append("rule_files: ").append(texts(ruleFiles)).append('\n');
     out.append("evaluation_interval: ").append(Durations.format(intervalMillis)).append('\n');
@@ -137,21 +138,16 @@ public final class RuleTestWriter {
     out.append(Durations.format(new TestSeries(run).intervalMillis())).append('\n');
     out.append("  input_series:").append(read.isEmpty() ? " []\n" : "\n");
     for (Labels each : read) {
-      out.append("  - series: ").append(quoted(each.toString())).append('\n');
-      out.append("    values: ").append(quoted(String.valueOf(values.get(each)))).append('\n');
+      out.append("  - series: ").append(YamlText.quoted(each.toString())).append('\n');
+      out.append("    values: ")
+          .append(YamlText.quoted(String.valueOf(values.get(each))))
+          .append('\n');
     }
     out.append("  alert_rule_test:\n").append(alertTests);
     out.append("  promql_expr_test:\n").append(expressionTests);
   }
 
   private static String texts(List<String> texts) {
-    return texts.stream().map(RuleTestWriter::quoted).collect(Collectors.joining(", ", "[", "]"));
-  }
-
-  /** Plain where it can be: PromQL is full of the other quotes. */
-  static String quoted(String text) {
-    return text.contains("\n")
-        ? '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"'
-        : "'" + text.replace("'", "''") + "'";
+    return texts.stream().map(YamlText::quoted).collect(Collectors.joining(", ", "[", "]"));
   }
 }

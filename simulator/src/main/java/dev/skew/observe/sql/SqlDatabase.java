@@ -93,13 +93,20 @@ public final class SqlDatabase implements AutoCloseable {
     hints(query);
     boolean isCsv = exportFile.toString().endsWith(".csv");
     String copy =
-        "COPY (\n"
-            + query
+        "COPY ("
+            + (isCsv ? escapedForCsv(query, values) : "\n" + query)
             + "\n) TO "
             + DuckDb.literal(exportFile.toString())
             + (isCsv ? " (FORMAT csv, HEADER" : " (FORMAT parquet")
             + ", USE_TMP_FILE false)";
     return run(query, copy, values, PreparedStatement::executeUpdate);
+  }
+
+  private String escapedForCsv(String query, List<String> values) throws SqlQueryException {
+    String from = PREFIX + query + "\n)";
+    SqlAnswer header =
+        run(query, from + " LIMIT 0", values, prepared -> SqlRows.read(prepared, 0, List.of()));
+    return from + " SELECT " + CsvText.selectList(header.columns());
   }
 
   private static String bare(String question) {

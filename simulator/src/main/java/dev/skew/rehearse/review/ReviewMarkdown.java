@@ -9,9 +9,10 @@ public final class ReviewMarkdown {
 
   public static String of(Review review) {
     StringBuilder text = new StringBuilder();
-    text.append("# After ").append(review.report().scenario()).append(": ");
+    text.append("# After ").append(MarkdownText.escape(review.report().scenario())).append(": ");
     text.append(review.score().medal().label()).append("\n\n");
-    text.append(ReviewWords.summary(review.score())).append("\n\n## Medals\n\n");
+    text.append(MarkdownText.escape(ReviewWords.summary(review.score())))
+        .append("\n\n## Medals\n\n");
     row(text, "for", "medal", "why");
     row(text, "---", "---", "---");
     for (Score.Earned each : review.score().earned()) {
@@ -34,9 +35,9 @@ public final class ReviewMarkdown {
       text.append("\n## What each act was worth\n\nThe same drill without it:\n\n");
     }
     for (Worth each : review.worths()) {
-      text.append("- ").append(ReviewWords.clock(each.act().atNanos())).append(" `");
-      text.append(each.act().line()).append("`: ");
-      text.append(String.join("; ", ReviewWords.without(each))).append('\n');
+      text.append("- ").append(ReviewWords.clock(each.act().atNanos())).append(' ');
+      text.append(MarkdownText.code(each.act().line())).append(": ");
+      text.append(MarkdownText.escape(String.join("; ", ReviewWords.without(each)))).append('\n');
     }
     text.append("\n## Timeline\n\n");
     row(text, "at", "from", "");
@@ -50,7 +51,7 @@ public final class ReviewMarkdown {
 
   private static void row(StringBuilder text, String... cells) {
     for (String cell : cells) {
-      text.append("| ").append(cell.replace("|", "\\|").replace("\n", " ")).append(' ');
+      text.append("| ").append(MarkdownText.escape(cell)).append(' ');
     }
     text.append("|\n");
   }

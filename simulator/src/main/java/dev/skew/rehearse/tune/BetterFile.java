@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -144,6 +145,6 @@ public final class BetterFile {
 
   /** As YAML takes it; without quotes where it needs none. */
   private static String quoted(String text) {
-    return text.matches("[A-Za-z_(][\\w ()<>=.*/+-]*") ? text : "'" + text.replace("'", "''") + "'";
+    return text.matches("[A-Za-z_(][\\w ()<>=.*/+-]*") ? text : YamlText.quoted(text);
   }
 }

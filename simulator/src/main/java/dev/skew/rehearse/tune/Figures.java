@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.Tuning.OfRule;
@@ -60,7 +61,7 @@ public final class Figures {
   public static List<String> changes(OfRule rule, Version version) {
     List<String> changes = new ArrayList<>();
     if (!version.rule().expression().equals(rule.rule().expression())) {
-      changes.add("expr: " + PromqlEngine.format(version.rule().expression()));
+      changes.add("expr: " + YamlText.blockValue(PromqlEngine.format(version.rule().expression())));
     }
     if (version.rule().forMillis() != rule.rule().forMillis()) {
       changes.add("for: " + Durations.format(version.rule().forMillis()));

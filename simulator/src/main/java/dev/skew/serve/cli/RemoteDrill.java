@@ -49,7 +49,12 @@ final class RemoteDrill {
     JsonNode made =
         server.post("/api/sandboxes", Map.of("scenario", text, "seed", seed, "drill", true));
     String id = made.path("id").asText();
-    String where = "--server " + server.server() + " --sandbox " + id + " --token ";
+    String where =
+        "--server "
+            + Words.quoted(String.valueOf(server.server()))
+            + " --sandbox "
+            + id
+            + " --token ";
     String onCall = where + made.path("tokens").path("onCall").asText();
     String trainer = where + made.path("tokens").path("trainer").asText();
     PrintStream out = console.out();

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.observe.sql.CsvText;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
 import dev.skew.serve.result.SqlJson;
@@ -109,6 +110,9 @@ final class SqlResults {
 
   private static String csvValue(@Nullable Object value) {
     String text = value == null ? "" : value.toString();
+    if (!(value instanceof Number)) {
+      text = CsvText.escape(text);
+    }
     boolean isPlain = text.chars().noneMatch(each -> ",\"\r\n".indexOf(each) >= 0);
     return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }

@@ -13,6 +13,7 @@ import dev.skew.rehearse.tune.Tuning;
 import dev.skew.rehearse.tune.Tuning.Seeds;
 import dev.skew.rehearse.tune.TuningPage;
 import dev.skew.serve.result.TuneReport;
+import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,7 +207,12 @@ final class TuneCommand implements Callable<Integer> {
         .printf(
             "%nThe better rules are in %s. To check them on fresh seeds:%n"
                 + "  ./skew tune %s --against %s --scenario %s --seeds %d..%d%n",
-            file, file, rules, scenario, seeds.last() + 1, seeds.last() + seeds.count());
+            file,
+            Words.quoted(file.toString()),
+            Words.quoted(rules.toString()),
+            Words.quoted(scenario.toString()),
+            seeds.last() + 1,
+            seeds.last() + seeds.count());
   }
 
   /** Before the runs, so that a bad path costs nothing. */

@@ -2,6 +2,7 @@ package dev.skew.serve.cli;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
@@ -261,11 +262,11 @@ final class TuneText {
       if (!recorded.add(each)) {
         continue;
       }
-      row("- record: %s", each.name());
-      row("  expr: %s", PromqlEngine.format(each.expression()));
+      row("- record: %s", YamlText.blockValue(each.name()));
+      row("  expr: %s", YamlText.blockValue(PromqlEngine.format(each.expression())));
     }
     row("- alert: %s  # of %s", addition.rule().name(), addition.file());
-    row("  expr: %s", PromqlEngine.format(addition.rule().expression()));
+    row("  expr: %s", YamlText.blockValue(PromqlEngine.format(addition.rule().expression())));
     row("  for: %s", Durations.format(addition.rule().forMillis()));
     row(
         "    # %s: found %d of %d times; after %s",
@@ -274,7 +275,7 @@ final class TuneText {
   }
 
   private void advice(OfRule rule, Advice advice) {
-    row("- alert: %s", rule.name());
+    row("- alert: %s", YamlText.blockValue(rule.name()));
     Figures.changes(rule, advice.version()).forEach(change -> row("  %s", change));
     advice
         .after()

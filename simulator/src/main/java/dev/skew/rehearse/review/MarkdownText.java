@@ -1,0 +1,36 @@
+package dev.skew.rehearse.review;
+
+import java.util.regex.Pattern;
+
+/** Writes arbitrary text inside a line of CommonMark or GitHub Flavored Markdown. */
+final class MarkdownText {
+
+  /** Inline markup, bare URLs, and underscores that are not inside a word. */
+  private static final Pattern MARKUP =
+      Pattern.compile(
+          "[\\\\`*\\[\\]<>&|~#$@]|:(?=//)|(?<=(?i:www))\\.|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");
+
+  private static final Pattern BREAK = Pattern.compile("\\R|\\p{Cc}");
+
+  private MarkdownText() {}
+
+  /** For any position but the start of a line. Control characters become spaces. */
+  static String escape(String text) {
+    return MARKUP.matcher(oneLine(text)).replaceAll("\\\\$0");
+  }
+
+  /** A code span outside a table. Its delimiter is longer than any run of backticks in it. */
+  static String code(String text) {
+    String content = oneLine(text).strip();
+    String delimiter = "`";
+    while (content.contains(delimiter)) {
+      delimiter += "`";
+    }
+    String padding = content.isEmpty() || content.contains("`") ? " " : "";
+    return delimiter + padding + content + padding + delimiter;
+  }
+
+  private static String oneLine(String text) {
+    return BREAK.matcher(text).replaceAll(" ");
+  }
+}

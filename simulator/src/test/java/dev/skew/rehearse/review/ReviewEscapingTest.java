@@ -1,0 +1,80 @@
+package dev.skew.rehearse.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TimedCommand;
+import java.util.List;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReviewEscapingTest {
+  private static final List<Extension> TABLES = List.of(TablesExtension.create());
+
+  private Review base;
+
+  @BeforeAll
+  void drill() throws Exception {
+    Scenario scenario =
+        ScenarioReader.read(
+            "a.yaml", "{name: a, duration: 5s, topology: {nodes: [{role: etcd, count: 1}]}}");
+    PlayedDrill drill =
+        PlayedDrill.of(
+            RunRequest.of(scenario, 1), DrillScript.read("script", "", scenario), RunListener.NONE);
+    base = Review.of(new Simulation(), drill.request(), drill.log(), List.of(), false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<b>a</b> <!-- b",
+        "**a** _b_ __c__ d_e_f ~~g~~",
+        "[a](b) ![c](d) <https://example.org>",
+        "`a` ``b`",
+        "a | b \\| c \\",
+        "&lt; &#65; \"a\"",
+        "a\r# b\n\n- c"
+      })
+  void markupIsRenderedAsText(String text) {
+    Review review =
+        new Review(
+            base.request(),
+            base.report(),
+            base.score(),
+            List.of(new Review.Moment(0, Review.Source.SAID, text)),
+            List.of(),
+            List.of(new Worth(new TimedCommand(0, text), List.of(), List.of())));
+
+    String html =
+        HtmlRenderer.builder()
+            .extensions(TABLES)
+            .build()
+            .render(Parser.builder().extensions(TABLES).build().parse(ReviewMarkdown.of(review)));
+
+    String literal = HtmlPage.escaped(text);
+    String oneLine = literal.replaceAll("[\r\n]", " ");
+    assertThat(html).contains("<td>" + oneLine + "</td>", "<code>" + oneLine + "</code>");
+    assertThat(ReviewPage.of(review))
+        .contains("<td>" + literal + "</tr>", "<code>" + literal + "</code>");
+  }
+
+  @Test
+  void githubExtensionsAreEscapedAndMetricNamesAreNot() {
+    assertThat(MarkdownText.escape("~a~ $b$ https://www.example.org node_load1"))
+        .isEqualTo("\\~a\\~ \\$b\\$ https\\://www\\.example.org node_load1");
+  }
+}
