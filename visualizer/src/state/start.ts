@@ -12,6 +12,8 @@ export interface Start {
   /** A name, or the text of a scenario file. */
   readonly scenario: string;
   readonly seed: number;
+  /** Overrides the scenario's model version. */
+  readonly model?: number;
   /** Virtual seconds a second; the usual unless given. */
   readonly speed?: number;
   readonly drill?: boolean;
@@ -40,7 +42,7 @@ export function useStart() {
       const { scenario, seed, drill = false, rules, fault, until, alone = false } = start;
       const waits = (drill && !alone) || until !== undefined;
       const speed = waits ? 0 : (start.speed ?? USUAL_SPEED);
-      const body = { scenario, seed, drill, rules, fault, speed };
+      const body = { scenario, seed, drill, rules, fault, speed, model: start.model };
       const founded = await ask("/api/sandboxes", { body, token: tokenFor("server") }, "post");
       if (alone) {
         keepToken(`sandbox ${founded.id}`, founded.tokens.onCall);

@@ -1218,8 +1218,7 @@ paths:
       operationId: beginSweep
       summary: Run a scenario over many seeds
       description: |-
-        Every server of a cluster takes part, beside its sandboxes. A sweep lives in memory, on the server
-        that was asked for it.
+        Every server of a cluster takes part, beside its sandboxes. The result is stored for 90 days.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1232,6 +1231,7 @@ paths:
                 scenario:
                   description: A name, the text of a scenario file, or the same as an object.
                   type: [string, object]
+                model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
                 lastSeed: { type: integer }
             examples:
@@ -1248,6 +1248,7 @@ paths:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/sweeps/{sweep}:
     parameters: [{ $ref: "#/components/parameters/sweep" }]
@@ -1260,6 +1261,8 @@ paths:
         "200": { $ref: "#/components/responses/Sweep" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
     delete:
       tags: [Sweeps]
       operationId: cancelSweep
@@ -1269,6 +1272,8 @@ paths:
         "200": { $ref: "#/components/responses/Sweep" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/sweeps/{sweep}/scenario:
     parameters: [{ $ref: "#/components/parameters/sweep" }]
@@ -1284,6 +1289,8 @@ paths:
           content: { application/yaml: { schema: { type: string } } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/sweeps/{sweep}/runs:
     parameters: [{ $ref: "#/components/parameters/sweep" }]
@@ -1311,6 +1318,8 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/searches:
     post:
@@ -1318,8 +1327,8 @@ paths:
       operationId: beginSearch
       summary: Look for faults that break a promise
       description: |-
-        As `skew search` does. A server does one search at a time; the others wait. What it has found lives
-        in its memory.
+        As `skew search` does. A server does one search at a time; the others wait. The result is stored
+        for 90 days.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1340,6 +1349,7 @@ paths:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/searches/{search}:
     parameters: [{ $ref: "#/components/parameters/search" }]
@@ -1352,6 +1362,8 @@ paths:
         "200": { $ref: "#/components/responses/Search" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
     delete:
       tags: [Sweeps]
       operationId: cancelSearch
@@ -1361,6 +1373,8 @@ paths:
         "200": { $ref: "#/components/responses/Search" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/debts:
     get:
@@ -1408,6 +1422,7 @@ paths:
                     The workload: a name, the text of a scenario file, or the same as an object. Unless given,
                     the one that the decision names, beside the shipped decisions.
                   type: [string, object]
+                model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
                 lastSeed: { type: integer, description: "Ten seeds unless given; two are needed." }
             examples:
@@ -1424,6 +1439,7 @@ paths:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/debts/{debt}:
     parameters:
@@ -1442,6 +1458,8 @@ paths:
         "200": { $ref: "#/components/responses/Debt" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
     delete:
       tags: [Sweeps]
       operationId: cancelDebt
@@ -1451,6 +1469,8 @@ paths:
         "200": { $ref: "#/components/responses/Debt" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/rules:
     get:
@@ -1510,6 +1530,7 @@ paths:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/tunings/{tuning}:
     parameters:
@@ -1528,6 +1549,8 @@ paths:
         "200": { $ref: "#/components/responses/Tuning" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
     delete:
       tags: [Sweeps]
       operationId: cancelTuning
@@ -1537,6 +1560,8 @@ paths:
         "200": { $ref: "#/components/responses/Tuning" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/maturity:
     get:
@@ -1780,6 +1805,7 @@ components:
     Conflict: { description: "It cannot be done as things stand: a limit, a finished run.", content: *problem }
     TooLarge: { description: The body is longer than allowed., content: *problem }
     TooMany: { description: "More at a time than allowed; wait a little.", content: *problem }
+    Interrupted: { description: Its server stopped before the job finished; submit it again., content: *problem }
     Unavailable: { description: Not just now; try again., content: *problem }
     Sweep:
       description: How far it is.
@@ -1787,9 +1813,10 @@ components:
         application/json:
           schema:
             type: object
-            required: [id, scenario, seeds, done, failed, firstFailingSeed, over]
+            required: [id, model, scenario, seeds, done, failed, firstFailingSeed, over]
             properties:
               id: { type: string }
+              model: { type: integer, description: The model version of its runs. }
               scenario: { type: string }
               seeds: { type: integer }
               done: { type: integer }
@@ -1802,9 +1829,10 @@ components:
         application/json:
           schema:
             type: object
-            required: [id, order, runs, over, problem, result]
+            required: [id, model, order, runs, over, problem, result]
             properties:
               id: { type: string }
+              model: { type: integer, description: The model version of its runs. }
               order: { $ref: "#/components/schemas/SearchOrder" }
               runs: { type: integer, description: How many there will be. }
               over: { type: boolean }
@@ -1818,9 +1846,10 @@ components:
         application/json:
           schema:
             type: object
-            required: [id, order, scenario, seeds, done, over, problem, result, better]
+            required: [id, model, order, scenario, seeds, done, over, problem, result, better]
             properties:
               id: { type: string }
+              model: { type: integer, description: The model version of its runs. }
               order: { $ref: "#/components/schemas/TuningOrder" }
               scenario: { type: string }
               seeds: { type: integer, description: "Each is lived through twice." }
@@ -1839,9 +1868,10 @@ components:
         application/json:
           schema:
             type: object
-            required: [id, runs, done, over, stoppedSeed, ledger]
+            required: [id, model, runs, done, over, stoppedSeed, ledger]
             properties:
               id: { type: string }
+              model: { type: integer, description: The model version of its runs. }
               runs: { type: integer, description: Two for each seed. }
               done: { type: integer }
               over: { type: boolean }
@@ -1972,6 +2002,7 @@ components:
       type: object
       required: [rules, scenario]
       properties:
+        model: { type: integer, description: "Overrides the model version of the scenario." }
         rules: { type: string, description: "The text of a rule file of Prometheus." }
         against: { type: string, description: "That of an older version, to say what has changed." }
         alertmanager:
@@ -1989,6 +2020,7 @@ components:
       type: object
       required: [scenario]
       properties:
+        model: { type: integer, description: "Overrides the model version of the scenario." }
         scenario:
           description: A name, or the text of a scenario file. Its own timeline is left out.
           type: string

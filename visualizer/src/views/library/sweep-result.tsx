@@ -74,7 +74,7 @@ function Failures(props: { sweep: Sweep }) {
   const again = useMutation<unknown, Problem, Schema<"Report">>({
     mutationFn: async ({ seed, virtualSeconds: until }) => {
       const scenario = await (await send(`${ROUTE}/scenario`, details)).text();
-      await start.mutateAsync({ scenario, seed, until });
+      await start.mutateAsync({ scenario, seed, until, model: props.sweep.model });
     },
   });
   return (

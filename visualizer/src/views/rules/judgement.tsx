@@ -57,7 +57,7 @@ export function Judgement(props: {
               });
             }}
           />
-          <Mistakes report={report} order={data.order} />
+          <Mistakes report={report} order={data.order} model={data.model} />
         </>
       )}
     </>

@@ -13,7 +13,11 @@ type Mistake = Schema<"RuleMistake">;
 const FEW = 8;
 
 /** Runs in which the rules did not do what they are for; each can be looked at where it happened. */
-export function Mistakes(props: { report: Schema<"TuningReport">; order: Schema<"TuningOrder"> }) {
+export function Mistakes(props: {
+  report: Schema<"TuningReport">;
+  order: Schema<"TuningOrder">;
+  model: number;
+}) {
   const { mistakes } = props.report;
   const { rules, scenario } = props.order;
   const start = useStart();
@@ -21,6 +25,7 @@ export function Mistakes(props: { report: Schema<"TuningReport">; order: Schema<
     start.mutate({
       scenario: typeof scenario === "string" ? scenario : JSON.stringify(scenario),
       seed,
+      model: props.model,
       rules,
       fault: fault ?? "none",
       until: Math.min(fromSeconds + LATER_SECONDS, untilSeconds),
