@@ -61,7 +61,11 @@
     <argLine/>
     <!-- As in the launcher. Otherwise optimizing takes two fifths of a test process's time. -->
     <jit.argLine>-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
-    <jdk25.argLine>${jit.argLine} -Xmx2g -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
+    <!-- Most garbage dies young. The option for huge pages exists only on Linux. -->
+    <heap.argLine>-Xms1g -Xmx2g -Xmn512m -XX:MetaspaceSize=256m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.argLine>
+    <skew.soak>false</skew.soak>
+    <excludedGroups>soak</excludedGroups>
+    <jdk25.argLine>${jit.argLine} ${heap.argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
     <maven.test.skip>false</maven.test.skip>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
   </properties>
@@ -306,7 +310,11 @@
               <include>**/*Test.class</include>
               <include>**/*Spec.class</include>
             </includes>
-            <argLine>@{argLine} ${jit.argLine} -Xmx2g -XX:+UseSerialGC</argLine>
+            <argLine>@{argLine} ${jit.argLine} ${heap.argLine}</argLine>
+            <runOrder>alphabetical</runOrder>
+            <systemPropertyVariables>
+              <skew.soak>${skew.soak}</skew.soak>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -382,6 +390,14 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Adds the tests tagged "soak" and raises the numbers of seeds, kills and variants. -->
+      <id>soak</id>
+      <properties>
+        <skew.soak>true</skew.soak>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <profile>
       <!-- For those who only want to run it, on whatever JDK they have: a later one warns of more. -->
       <id>without-lint</id>

@@ -184,10 +184,6 @@
           <include>operations/*.md</include>
         </includes>
       </resource>
-      <resource>
-        <!-- The web page, if it was built. -->
-        <directory>../visualizer/target/classes</directory>
-      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -246,6 +242,22 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <!-- After compilation, so that the visualizer module builds the page in parallel. -->
+            <id>needs Node.js 20, or -Dexec.skip to go without the web page</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>node</executable>
+              <workingDirectory>${project.basedir}/../visualizer</workingDirectory>
+              <arguments>
+                <argument>bundle.mjs</argument>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The runner of the specifications drops those that cannot be built, in silence. -->
             <id>every-specification-ran</id>
             <phase>verify</phase>
@@ -290,6 +302,7 @@
                 </goals>
                 <configuration>
                   <jvm>${env.JAVA25_HOME}/bin/java</jvm>
+                  <forkCount>1</forkCount>
                   <argLine>${jdk25.argLine}</argLine>
                   <reportsDirectory>${project.build.directory}/surefire-reports-jdk25</reportsDirectory>
                   <includes>

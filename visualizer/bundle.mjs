@@ -1,5 +1,6 @@
 // Builds the page for Maven: installs when the lockfile has changed, bundles when a source has, and
-// copies the result to target/classes/web. What it keeps lies in .build, where no clean reaches it.
+// copies the result to web/ in the directory given as its argument (default: target/classes).
+// Its cache is in .build, which `mvn clean` keeps.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -12,8 +13,9 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { withLock } from "./lock.mjs";
 
-const OUTPUT = "target/classes/web";
+const OUTPUT = join(process.argv[2] ?? "target/classes", "web");
 const CONTRACT = "../simulator/src/main/resources/openapi.yaml";
 const SOURCES = ["src", "index.html", "package.json", "vite.config.ts", "bundle.mjs", CONTRACT];
 
@@ -52,7 +54,6 @@ function bundle() {
   if (Number.parseInt(process.versions.node) < 20) {
     throw new Error(`it needs Node.js 20 or later, and this is ${process.versions.node}`);
   }
-  mkdirSync(".build", { recursive: true });
   once("install", ["package-lock.json"], "node_modules", () => npm("ci"));
   once("bundle", ["package-lock.json", ...SOURCES], ".build/web", () => npm("run", "build"));
   cpSync(".build/web", OUTPUT, { recursive: true });
@@ -60,7 +61,9 @@ function bundle() {
 
 rmSync(OUTPUT, { recursive: true, force: true });
 try {
-  bundle();
+  mkdirSync(".build", { recursive: true });
+  // The visualizer and simulator modules both run this script, possibly at the same time.
+  await withLock(".build/lock", bundle);
 } catch (failure) {
   console.error(`The web page could not be built: ${failure.message}`);
   // Whoever only wants to run the program gets it without its page.

@@ -60,6 +60,10 @@
                 </goals>
                 <configuration>
                   <executable>npm</executable>
+                  <environmentVariables>
+                    <!-- Type checking spends less time in garbage collection. -->
+                    <NODE_OPTIONS>--max-semi-space-size=128</NODE_OPTIONS>
+                  </environmentVariables>
                   <arguments>
                     <argument>run</argument>
                     <argument>check</argument>

@@ -15,5 +15,5 @@ export default defineConfig({
       "/operations": { target: server, changeOrigin: true },
     },
   },
-  test: { include: ["src/**/*.test.{ts,tsx}"] },
+  test: { include: ["src/**/*.test.{ts,tsx}"], pool: "threads", isolate: false },
 });
