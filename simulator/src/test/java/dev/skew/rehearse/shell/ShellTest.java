@@ -103,11 +103,23 @@ class ShellTest {
 
   @Test
   void whatRunbooksPrintWorks() {
+    // The two partitions leave etcd without a quorum.
+    Map<String, String> failures =
+        Map.of(
+            "kubectl exec -it etcd-0 -- etcdctl endpoint status --cluster",
+            "context deadline exceeded",
+            "kubectl drain store-1 --force",
+            "error when evicting");
+
     assertThat(PRINTED)
         .allSatisfy(
             line -> {
               ShellAnswer answer = desk.type(line);
-              assertThat(answer.exitCode()).as(answer.text()).isIn(0, 1);
+              String failure = failures.get(line);
+              assertThat(answer.exitCode()).as(answer.text()).isEqualTo(failure == null ? 0 : 1);
+              if (failure != null) {
+                assertThat(answer.text()).contains(failure);
+              }
               assertThat(answer.text()).doesNotContain("not found", "unknown", "usage", "knows");
             });
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
@@ -12,7 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Types every {@code ./skew} line that stands in a {@code console} block of a document, in the
  * order of the documents. What they write goes to another folder, and of a sweep or a search two
- * runs are enough.
+ * runs are enough. Each command must give its {@link ExpectedResult}.
  */
 class DocumentedCommandsTest {
 
@@ -57,26 +60,44 @@ class DocumentedCommandsTest {
     assertThat(commands(root().resolve("README.md"))).hasSizeGreaterThan(5);
   }
 
+  @Test
+  void documentedCommandsAndExpectedResultsMatch() throws IOException {
+    assertThat(ExpectedResult.byCommand().keySet())
+        .as("commands in %s", ExpectedResult.FILE)
+        .containsExactlyInAnyOrderElementsOf(allCommands());
+  }
+
   @TestFactory
   Stream<DynamicTest> everyDocumentedCommandWorks() throws IOException {
+    Map<String, ExpectedResult> results = ExpectedResult.byCommand();
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path document : documents()) {
-      for (String command : commands(document)) {
-        tests.add(
-            DynamicTest.dynamicTest(
-                root().relativize(document) + ": " + command, () -> work(command)));
+    for (String command : allCommands()) {
+      ExpectedResult expected = results.get(command);
+      if (expected != null && (Soak.ENABLED || !expected.soakOnly())) {
+        tests.add(DynamicTest.dynamicTest(command, () -> check(command, expected)));
       }
     }
     return tests.stream();
   }
 
-  /** Whether a scenario meets its expectations is for its own test to say. */
-  private static void work(String command) throws IOException {
+  private static void check(String command, ExpectedResult expected) throws IOException {
     Answer answer = new Terminal(new Simulation()).type(arguments(command));
 
-    assertThat(answer.exitCode()).as(answer.err()).isIn(ExitCode.MET, ExitCode.FAILED);
-    assertThat(answer.out()).isNotBlank();
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.err()).as(command).isEmpty();
+    assertThat(answer.exitCode())
+        .as("%s%n%s", command, answer.out())
+        .isEqualTo(expected.exitCode());
+    for (Pattern pattern : expected.output()) {
+      assertThat(answer.out()).as(command).containsPattern(pattern);
+    }
+  }
+
+  private static Set<String> allCommands() throws IOException {
+    Set<String> commands = new LinkedHashSet<>();
+    for (Path document : documents()) {
+      commands.addAll(commands(document));
+    }
+    return commands;
   }
 
   private static String[] arguments(String command) throws IOException {
@@ -84,18 +105,20 @@ class DocumentedCommandsTest {
     Matcher words = WORD.matcher(command.substring(PROGRAM.length()).replaceFirst(" [>|].*", ""));
     while (words.find()) {
       String word = words.group();
-      if (!arguments.isEmpty() && arguments.get(arguments.size() - 1).equals("--runs")) {
+      String option = arguments.isEmpty() ? "" : arguments.get(arguments.size() - 1);
+      if (option.equals("--runs")) {
         arguments.add("2");
       } else if (word.startsWith("'")) {
         arguments.add(word.substring(1, word.length() - 1));
       } else if (word.matches("\\d+\\.\\.\\d+")) {
-        arguments.add("1..2");
+        // Seed 3 is the first to show the violation that the unsafe example expects.
+        arguments.add(command.contains("/unsafe/") ? "1..3" : "1..2");
       } else if (word.contains("*")) {
         arguments.addAll(matching(word));
       } else if (word.matches(".*\\.(ya?ml|drill)|.+/.+\\.jsonl")) {
         Path shipped = root().resolve(word);
         arguments.add((Files.exists(shipped) ? shipped : written.resolve(word)).toString());
-      } else if (word.matches("[\\w-]+\\.\\w+")) {
+      } else if (option.equals("--out") || word.matches("[\\w-]+\\.\\w+")) {
         arguments.add(written.resolve(word).toString());
       } else {
         arguments.add(word);

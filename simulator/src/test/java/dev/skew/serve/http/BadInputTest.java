@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +82,7 @@ class BadInputTest {
         "{}/commands        | {\"command\": \"rm -rf /\"}               | there is no command rm",
         "{}/sql             | {\"query\": \"SELECT * FROM read_text('/etc/passwd')\"} | out of"
             + " reach",
-        "{}/sql             | {\"query\": \"DROP TABLE events\"}        | ",
+        "{}/sql             | {\"query\": \"DROP TABLE events\"}        | only questions",
         "{}/silences        | {\"matchers\": [null]}                    | matchers is missing",
         "{}/silences        | {\"matchers\": [{\"name\": \"a\", \"value\": \"(\", \"isRegex\":"
             + " true}]} | regexp",
@@ -96,7 +97,7 @@ class BadInputTest {
     HttpResponse<String> answer = server.ask("POST", path.replace("{}", sandbox.path()), body, "");
 
     assertProblem(400, answer.statusCode(), answer.headers().map().toString(), answer.body());
-    assertThat(answer.body()).contains(reason == null ? "" : reason);
+    assertThat(answer.body()).contains(reason);
   }
 
   @ParameterizedTest
@@ -177,16 +178,34 @@ class BadInputTest {
   }
 
   @Test
-  void whoeverSendsHalfABodyHoldsUpNobody() {
-    for (int i = 0; i < 50; i++) {
-      try (Socket socket = new Socket(server.uri("/").getHost(), server.uri("/").getPort())) {
-        socket
-            .getOutputStream()
-            .write(
-                "POST /api/sandboxes HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n{"
-                    .getBytes(StandardCharsets.US_ASCII));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+  void incompleteBodiesDoNotBlockOtherRequests() throws IOException {
+    String firstHalf =
+        "POST /api/sandboxes HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
+            + "Content-Length: 9\r\n\r\n{\"x";
+    List<Socket> stalled = new ArrayList<>();
+    try {
+      for (int i = 0; i < 50; i++) {
+        Socket socket = new Socket(server.uri("/").getHost(), server.uri("/").getPort());
+        stalled.add(socket);
+        socket.setSoTimeout(60_000);
+        socket.getOutputStream().write(firstHalf.getBytes(StandardCharsets.US_ASCII));
+      }
+
+      byte[] pause = "{\"action\": \"pause\"}".getBytes(StandardCharsets.US_ASCII);
+      RawRequest.Answer other =
+          RawRequest.of("POST " + sandbox.path() + "/clock", "", pause).to(server.uri("/"));
+
+      assertThat(other.status()).as(other.body()).isEqualTo(200);
+      // Each stalled request can still be completed, so it was pending the whole time.
+      for (Socket socket : stalled) {
+        socket.getOutputStream().write("y\": 1}".getBytes(StandardCharsets.US_ASCII));
+        assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+            .startsWith("HTTP/1.1 400")
+            .contains("unknown field 'xy'");
+      }
+    } finally {
+      for (Socket socket : stalled) {
+        socket.close();
       }
     }
   }

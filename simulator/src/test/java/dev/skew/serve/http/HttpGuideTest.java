@@ -2,6 +2,7 @@ package dev.skew.serve.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,11 @@ class HttpGuideTest {
 
   private static final Path GUIDE = Path.of("../docs/http.md");
   private static final Path TUTORIAL = Path.of("../docs/tutorial.md");
+
+  /** The README repeats requests of the guide. */
+  private static final List<Path> DOCUMENTS =
+      Soak.ENABLED ? List.of(GUIDE, TUTORIAL, Path.of("../README.md")) : List.of(GUIDE, TUTORIAL);
+
   private static final Path SETTINGS = Path.of("src/main/resources/reference.conf");
   private static final String TABLE =
       "| setting | default | environment | |\n| --- | --- | --- | --- |\n";
@@ -38,7 +44,7 @@ class HttpGuideTest {
   @Test
   void everyBlockWorksInItsOrder(@TempDir Path folder) throws IOException, InterruptedException {
     try (RunningServer server = new RunningServer(folder.resolve("data"), "")) {
-      for (Path document : List.of(GUIDE, TUTORIAL, Path.of("../README.md"))) {
+      for (Path document : DOCUMENTS) {
         String script = script(Files.readString(document));
         assertThat(script).contains("curl ");
         Process shell =
@@ -51,7 +57,11 @@ class HttpGuideTest {
                 .redirectOutput(folder.resolve("output").toFile())
                 .start();
 
-        assertThat(shell.waitFor()).as(Files.readString(folder.resolve("output"))).isZero();
+        int exitCode = shell.waitFor();
+        String output = Files.readString(folder.resolve("output"));
+        assertThat(exitCode).as(output).isZero();
+        // A pipeline hides the exit code of curl. Error 22 is an HTTP status of 400 or above.
+        assertThat(output).doesNotContain("curl: (22)");
       }
     }
   }

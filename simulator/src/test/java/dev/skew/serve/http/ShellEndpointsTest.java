@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,8 +44,12 @@ class ShellEndpointsTest {
   }
 
   private JsonNode type(String line) {
+    return type(sandbox, onCall, line);
+  }
+
+  private JsonNode type(String path, String token, String line) {
     String body = new ObjectMapper().createObjectNode().put("line", line).toString();
-    return RunningServer.json(server.ask("POST", sandbox + "/shell", body, onCall));
+    return RunningServer.json(server.ask("POST", path + "/shell", body, token));
   }
 
   @Test
@@ -56,10 +61,30 @@ class ShellEndpointsTest {
   /** Leadership moves after a heartbeat or two: the line waits for that. */
   @Test
   void whatChangesTheClusterIsDoneAndAnswered() {
-    String leader = "etcdctl endpoint status --cluster -w json | jq -r '.[0].Status.leader'";
-    String before = type(leader).get("out").asText();
-    assertThat(before).isNotBlank();
+    JsonNode made = server.sandboxAt("plain-cluster", 5, "");
+    String healthy = "/api/sandboxes/" + made.get("id").asText();
+    String follower = membersWith(healthy, "false, false").get(0);
+    server.post(healthy + "/clock", "{\"speed\": 1}");
 
+    JsonNode moved = type(healthy, "", "etcdctl move-leader " + follower);
+
+    assertThat(moved.get("out").asText()).as(moved.toString()).startsWith("Leadership transferred");
+    assertThat(membersWith(healthy, "true, false")).containsExactly(follower);
+  }
+
+  /** IDs of the members with these values in the columns "is leader" and "is learner". */
+  private List<String> membersWith(String path, String flags) {
+    return type(path, "", "etcdctl endpoint status --cluster")
+        .get("out")
+        .asText()
+        .lines()
+        .filter(line -> line.contains(flags))
+        .map(line -> line.split(", ", -1)[1])
+        .toList();
+  }
+
+  @Test
+  void onCallMayOperateButNotInjectFaults() {
     assertThat(type("kubectl cordon etcd-4").get("exitCode").asInt()).isZero();
     assertThat(type("chaos node crash --nodes etcd-1").get("err").asText())
         .contains("only the trainer may break things");
