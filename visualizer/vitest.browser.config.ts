@@ -6,6 +6,7 @@ export default defineConfig({
     include: ["test/**/*.e2e.ts"],
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    isolate: false, // all files share one browser
     fileParallelism: false, // they share the machine with the server
   },
 });

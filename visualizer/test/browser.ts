@@ -1,10 +1,13 @@
 import { mkdirSync } from "node:fs";
-import type { AxeBuilder } from "@axe-core/playwright";
+import { AxeBuilder } from "@axe-core/playwright";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { expect, test as base } from "vitest";
 import { SERVER } from "./server";
 
 const PICTURES = "target/screenshots";
+
+/** Adds screenshots and every combination of view, role and theme. Set by `mvn verify -Psoak`. */
+export const SOAK = process.env["SKEW_SOAK"] === "true";
 
 export interface Look {
   readonly theme?: "light" | "dark";
@@ -24,11 +27,14 @@ export const test = base.extend<{ browser: Browser; open: Open }>({
   browser: [
     // eslint-disable-next-line no-empty-pattern -- Vitest reads what is needed from the pattern
     async ({}, use) => {
-      const browser = await chromium.launch({ executablePath: process.env["SKEW_BROWSER"] ?? "" });
+      const browser = await chromium.launch({
+        executablePath: process.env["SKEW_BROWSER"] ?? "",
+        args: ["--disable-gpu"],
+      });
       await use(browser);
       await browser.close();
     },
-    { scope: "file" },
+    { scope: "worker" },
   ],
   open: async ({ browser }, use) => {
     const troubles: string[] = [];
@@ -61,8 +67,14 @@ export const test = base.extend<{ browser: Browser; open: Open }>({
   },
 });
 
-/** Keeps a picture, to be looked at. */
+/** A further case of a feature that the default run already covers. */
+export const soakTest = test.runIf(SOAK);
+
+/** Saves a screenshot in a soak run. */
 export async function picture(page: Page, name: string): Promise<void> {
+  if (!SOAK) {
+    return;
+  }
   mkdirSync(PICTURES, { recursive: true });
   await page.screenshot({ path: `${PICTURES}/${name}.png` });
 }
@@ -74,8 +86,10 @@ export async function drawn(page: Page): Promise<void> {
 }
 
 /** What keeps somebody from using the page, as axe has it. */
-export async function barriers(axe: AxeBuilder): Promise<string[]> {
-  const { violations } = await axe.analyze();
+export async function barriers(page: Page, onlyRule?: string): Promise<string[]> {
+  // Legacy mode needs no second page, and differs only for cross-origin frames.
+  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ["violations"] });
+  const { violations } = await (onlyRule ? axe.withRules(onlyRule) : axe).analyze();
   return violations
     .filter(({ impact }) => impact === "serious" || impact === "critical")
     .map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(" ")}`);

@@ -1,6 +1,6 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect } from "vitest";
-import { picture, test } from "./browser";
+import { picture, soakTest, test } from "./browser";
 
 test("a scenario is written, understood and started", async ({ open }) => {
   const page = await open("/editor");
@@ -33,7 +33,7 @@ test("mistakes are explained where they are", async ({ open }) => {
   await picture(page, "editor-mistake-dark");
 });
 
-test("a shipped scenario is a beginning", async ({ open }) => {
+soakTest("a shipped scenario is a beginning", async ({ open }) => {
   const page = await open("/editor?from=incidents%2Fgithub-2018");
 
   await page.getByText("github-2018", { exact: true }).waitFor();

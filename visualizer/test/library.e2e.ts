@@ -1,8 +1,7 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import type { Schema } from "../src/api/client";
-import { barriers, picture, test } from "./browser";
+import { barriers, picture, soakTest, test } from "./browser";
 import { ask, type Made, sandboxAt, SERVER } from "./server";
 
 const MOST_SCRIPT = 600_000;
@@ -29,7 +28,7 @@ test("a search finds what a scenario is about", async ({ open }) => {
   expect(await page.getByRole("button", { name: "Start incidents/github-2018" }).count()).toBe(1);
 });
 
-test("little has to be loaded first", async ({ open, browser }) => {
+test("little has to be loaded first", async ({ browser }) => {
   const page = await browser.newPage();
   let bytes = 0;
   page.on("requestfinished", (request) => {
@@ -37,7 +36,7 @@ test("little has to be loaded first", async ({ open, browser }) => {
       void request.sizes().then((sizes) => (bytes += sizes.responseBodySize));
     }
   });
-  await page.goto((await open("/")).url());
+  await page.goto(SERVER);
   await page.getByRole("button", { name: "Start truth-crisis" }).waitFor();
 
   expect(bytes).toBeGreaterThan(50_000);
@@ -45,7 +44,7 @@ test("little has to be loaded first", async ({ open, browser }) => {
   await page.close();
 });
 
-test("what cannot be is refused beside its field", async ({ open }) => {
+soakTest("what cannot be is refused beside its field", async ({ open }) => {
   const page = await open("/");
 
   await page.getByLabel("Speed").fill("0");
@@ -59,7 +58,7 @@ test("what cannot be is refused beside its field", async ({ open }) => {
   expect(new URL(page.url()).pathname).toBe("/");
 });
 
-test("sandboxes say where they stand, and as whom one sees them", async ({ open }) => {
+soakTest("sandboxes say where they stand, and as whom one sees them", async ({ open }) => {
   const running = await sandboxAt("message-loss", 60);
   const over = await sandboxAt("message-loss", 180);
   const drill = await sandboxAt("truth-crisis", 5, true);
@@ -95,7 +94,7 @@ test("a recording that was downloaded is opened again", async ({ open }) => {
   expect([again.virtualSeconds, again.traceHash]).toEqual([60, before.traceHash]);
 });
 
-test("a file that is no recording is refused in words", async ({ open }) => {
+soakTest("a file that is no recording is refused in words", async ({ open }) => {
   const page = await open("/");
 
   await page.locator("#running input[type=file]").setInputFiles("package.json");
@@ -142,7 +141,7 @@ test("a sweep finds the seed that breaks a promise, and a click has it again", a
     .toMatchObject({ state: "over", seed: 3 });
 });
 
-test("a sweep is begun, and stopped", async ({ open }) => {
+soakTest("a sweep is begun, and stopped", async ({ open }) => {
   const page = await open("/");
 
   await page.getByRole("link", { name: "Many seeds" }).click();
@@ -172,7 +171,7 @@ test("own alert rules watch what is started", async ({ open }) => {
   await page.getByText("AlwaysThere").first().waitFor();
 });
 
-test("rules that cannot be read are refused in sight", async ({ open }) => {
+soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
   const page = await open("/");
 
   await page
@@ -198,7 +197,7 @@ test("who practises alone is on call", async ({ open }) => {
   await expect.poll(() => sandbox(idOf(page))).toMatchObject({ state: "running" });
 });
 
-test("the first minute leads to places that there are", async ({ open }) => {
+soakTest("the first minute leads to places that there are", async ({ open }) => {
   await sandboxAt("message-loss", 5);
   const page = await open("/");
   await page.getByRole("tabpanel").getByRole("link").first().waitFor();
@@ -219,7 +218,7 @@ test("the first minute leads to places that there are", async ({ open }) => {
   }
 });
 
-test("everybody can read it, in both themes and on a phone", async ({ open }) => {
+soakTest("everybody can read it, in both themes and on a phone", async ({ open }) => {
   await sandboxAt("message-loss", 5);
   const { id } = await ask<{ id: string }>("/api/sweeps", "", {
     scenario: await forgetfulVoters(),
@@ -237,10 +236,10 @@ test("everybody can read it, in both themes and on a phone", async ({ open }) =>
   await page.getByText("for everybody?").waitFor();
 
   await picture(page, "library-light");
-  expect(await barriers(new AxeBuilder({ page }))).toEqual([]);
+  expect(await barriers(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: "dark" });
   await picture(page, "library-dark");
-  expect(await barriers(new AxeBuilder({ page }).withRules("color-contrast"))).toEqual([]);
+  expect(await barriers(page, "color-contrast")).toEqual([]);
 
   await page.setViewportSize({ width: 390, height: 800 });
   await picture(page, "library-phone");

@@ -1,8 +1,7 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import type { Answer, Schema } from "../src/api/client";
-import { barriers, type Open, picture, test } from "./browser";
+import { barriers, type Open, picture, SOAK, soakTest, test } from "./browser";
 import { ask } from "./server";
 
 const PATIENCE_MILLIS = 110_000;
@@ -90,7 +89,7 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
   await page.locator(".cm-lintRange-error").waitFor();
 });
 
-test("a result that is gone says so", async ({ open }) => {
+soakTest("a result that is gone says so", async ({ open }) => {
   const page = await open("/rules?tuning=00000000");
 
   await page.getByText("A server keeps a judgement for 90 days").waitFor();
@@ -105,13 +104,16 @@ function idIn(page: Page, kind: string): string {
   return new URL(page.url()).searchParams.get(kind) ?? "";
 }
 
-/** In light and dark, and on a phone. */
+/** In light and dark, and on a phone. Only in a soak run. */
 async function everybodyCanUse(page: Page, open: Open, name: string): Promise<void> {
+  if (!SOAK) {
+    return;
+  }
   await picture(page, `rules-${name}-light`);
-  expect(await barriers(new AxeBuilder({ page }))).toEqual([]);
+  expect(await barriers(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: "dark" });
   await picture(page, `rules-${name}-dark`);
-  expect(await barriers(new AxeBuilder({ page }).withRules("color-contrast"))).toEqual([]);
+  expect(await barriers(page, "color-contrast")).toEqual([]);
 
   const { pathname, search } = new URL(page.url());
   const phone = await open(pathname + search, { width: 390 });

@@ -1,7 +1,6 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { beforeEach, expect } from "vitest";
 import type { Answer } from "../src/api/client";
-import { barriers, drawn, picture, test } from "./browser";
+import { barriers, drawn, picture, soakTest, test } from "./browser";
 import { ask, type Made, runTo, sandboxAt } from "./server";
 
 let crisis: Made;
@@ -24,7 +23,7 @@ test("whoever is on call silences what pages, by keys alone", async ({ open }) =
   const pager = page.getByRole("region", { name: "Pager" });
   const clock = pager.getByRole("listitem").filter({ hasText: "ClockSkewHigh" });
   await clock.getByRole("button", { name: "Silence" }).press("Enter");
-  expect(await barriers(new AxeBuilder({ page }))).toEqual([]);
+  expect(await barriers(page)).toEqual([]);
 
   await page.getByLabel("Because").fill("known");
   await page.getByLabel("Because").press("Enter");
@@ -35,7 +34,7 @@ test("whoever is on call silences what pages, by keys alone", async ({ open }) =
   expect(silences).toMatchObject([{ from: CRISIS_SECONDS, until: 800, comment: "known" }]);
 });
 
-test("silences say what they take, how long, and can be ended", async ({ open }) => {
+soakTest("silences say what they take, how long, and can be ended", async ({ open }) => {
   const page = await open(`/sandboxes/${crisis.id}/alerts`, { token: crisis.tokens.onCall });
   await drawn(page);
   const panel = page.locator("section", { has: page.getByRole("heading", { name: /^Silences/ }) });
@@ -62,7 +61,7 @@ test("silences say what they take, how long, and can be ended", async ({ open })
   await picture(page, "silences-light");
   await page.emulateMedia({ colorScheme: "dark" });
   await picture(page, "silences-dark");
-  expect(await barriers(new AxeBuilder({ page }))).toEqual([]);
+  expect(await barriers(page)).toEqual([]);
 
   await panel.getByRole("button", { name: 'End silence of severity="warn"' }).click();
   await panel.getByText("1 over").click();
@@ -70,7 +69,7 @@ test("silences say what they take, how long, and can be ended", async ({ open })
   expect(await page.getByText(/silenced by/).count()).toBe(0);
 });
 
-test("nobody is paged for what is silenced", async ({ open }) => {
+soakTest("nobody is paged for what is silenced", async ({ open }) => {
   const page = await open(`/sandboxes/${crisis.id}/alerts`, {
     token: crisis.tokens.onCall,
     width: 390,

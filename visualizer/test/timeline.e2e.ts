@@ -1,8 +1,8 @@
 import { expect } from "vitest";
-import { drawn, picture, test } from "./browser";
+import { drawn, picture, soakTest, test } from "./browser";
 import { sandboxAt } from "./server";
 
-test("lanes leave room for the log", async ({ open }) => {
+soakTest("lanes leave room for the log", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 300, true);
   const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
   await drawn(page);

@@ -1,31 +1,39 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { beforeAll, describe, expect } from "vitest";
 import { VIEWS } from "../src/app/views";
-import { barriers, drawn, picture, test } from "./browser";
+import { barriers, drawn, picture, soakTest, test } from "./browser";
 import { ask, type Made, sandboxAt } from "./server";
 
 /** In the middle of all four faults. */
 const CRISIS_SECONDS = 300;
 
 let crisis: Made;
+let commands: string[];
 
 beforeAll(async () => {
   crisis = await sandboxAt("truth-crisis", CRISIS_SECONDS, true);
+  const { faults } = await ask<{ faults: { command: string }[] }>(
+    `/api/sandboxes/${crisis.id}/drill/score`,
+    crisis.tokens.trainer,
+  );
+  commands = faults.map((fault) => fault.command);
 });
 
 describe.each(VIEWS)("$title", ({ name }) => {
   const path = () => `/sandboxes/${crisis.id}/${name}`;
 
-  test.for(["trainer", "onCall"] as const)("everybody can read it: %s", async (role, { open }) => {
-    const page = await open(path(), { token: crisis.tokens[role] });
-    await drawn(page);
-    await picture(page, `${name}-${role}-light`);
-    expect(await barriers(new AxeBuilder({ page }))).toEqual([]);
+  soakTest.for(["trainer", "onCall"] as const)(
+    "everybody can read it: %s",
+    async (role, { open }) => {
+      const page = await open(path(), { token: crisis.tokens[role] });
+      await drawn(page);
+      await picture(page, `${name}-${role}-light`);
+      expect(await barriers(page)).toEqual([]);
 
-    await page.emulateMedia({ colorScheme: "dark" });
-    await picture(page, `${name}-${role}-dark`);
-    expect(await barriers(new AxeBuilder({ page }).withRules("color-contrast"))).toEqual([]);
-  });
+      await page.emulateMedia({ colorScheme: "dark" });
+      await picture(page, `${name}-${role}-dark`);
+      expect(await barriers(page, "color-contrast")).toEqual([]);
+    },
+  );
 
   test("it fits a phone", async ({ open }) => {
     const page = await open(path(), { width: 390, token: crisis.tokens.trainer });
@@ -38,13 +46,8 @@ describe.each(VIEWS)("$title", ({ name }) => {
   });
 
   test("people on call find no truth behind it", async ({ open }) => {
-    const { faults } = await ask<{ faults: { command: string }[] }>(
-      `/api/sandboxes/${crisis.id}/drill/score`,
-      crisis.tokens.trainer,
-    );
-    const commands = faults.map((fault) => fault.command);
     expect(commands).not.toEqual([]);
-    const page = await open("/");
+    const page = await open("/healthz");
     const heard: Promise<string>[] = [];
     page.on("response", (response) => {
       // A stream of events never ends; what it tells to whom is the server's own test.

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Has a browser look at the page of a running server: {@code visualizer/test} holds what it tries.
- * Pictures of each view are in {@code visualizer/target/screenshots} afterwards.
+ * The soak profile saves screenshots of each view in {@code visualizer/target/screenshots}.
  */
 class BrowserTest {
 
@@ -32,6 +33,7 @@ class BrowserTest {
               .redirectErrorStream(true);
       builder.environment().put("SKEW_SERVER", server.uri("").toString());
       builder.environment().put("NO_COLOR", "1");
+      builder.environment().put("SKEW_SOAK", String.valueOf(Soak.ENABLED));
       Process browser = builder.start();
       String said = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
