@@ -17,11 +17,15 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every shipped drill can be won with gold by what people on call see and type, and is not won by
- * doing nothing. docs/drills.md has the table; run with {@code -Dupdate=true} to write it anew.
+ * doing nothing. docs/drills.md has the table; run with {@code -Psoak -Dupdate=true} to write it
+ * anew.
  */
 class ShippedDrillsTest {
 
@@ -35,7 +39,20 @@ class ShippedDrillsTest {
   /** Whoever finds a quiet week quiet after two hours has looked. */
   private static final long LONGEST_NANOS = 2 * 60 * SimTime.MINUTE;
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "drills/split-brain.yaml",
+        "drills/multiple-leaders.yaml",
+        "message-loss.yaml",
+        "partition-tolerance.yaml"
+      })
+  void drillEarnsItsDocumentedMedals(String file) throws IOException {
+    assertThat(Files.readString(PAGE)).contains(row(SCENARIOS.resolve(file)));
+  }
+
   @Test
+  @Tag("soak")
   void everyDrillCanBeWonAndIsNotWonByItself() throws Exception {
     String rows = drills().parallelStream().map(ShippedDrillsTest::row).collect(joining());
     String table =

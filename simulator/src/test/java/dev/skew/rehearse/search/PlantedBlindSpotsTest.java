@@ -7,6 +7,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rules with one known hole each, searched until something is found. Three that take few runs are
- * searched always; {@code -Dskew.planted=2000} searches all, each in so many runs at most.
+ * Rules with one known hole each, searched until something is found. One is searched by default and
+ * three in the soak profile; {@code -Dskew.planted=2000} searches all, each in so many runs at
+ * most.
  */
 class PlantedBlindSpotsTest {
 
@@ -28,7 +30,9 @@ class PlantedBlindSpotsTest {
 
   static Stream<String> planted() throws IOException {
     if (Integer.getInteger("skew.planted") == null) {
-      return Stream.of("absent-metric", "up-only", "wrong-label");
+      return Soak.ENABLED
+          ? Stream.of("absent-metric", "up-only", "wrong-label")
+          : Stream.of("up-only");
     }
     try (Stream<Path> files = Files.list(RULES)) {
       return files

@@ -9,6 +9,7 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.testkit.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,7 +83,7 @@ class SearchTest {
             List.of(),
             "",
             Duration.ofMinutes(2),
-            32,
+            Soak.ENABLED ? 32 : 8,
             1);
     return Search.run(
         request, ScenarioReader.read("small.yaml", SMALL), new Simulation(), crew, soFar -> true);

@@ -7,6 +7,7 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.http.Server;
 import dev.skew.serve.journal.JournalException;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +53,7 @@ class RemoteCommandsTest {
         remote.post("/api/sandboxes", Map.of("scenario", SCENARIO, "speed", 0)).path("id").asText();
     RemoteSandbox sandbox = remote.inside(id);
     sandbox.post("/clock", Map.of("action", "run-until", "until", "30s"));
-    while (sandbox.get("").path("virtualSeconds").asInt() < 30) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> sandbox.get("").path("virtualSeconds").asInt() >= 30);
   }
 
   @AfterAll

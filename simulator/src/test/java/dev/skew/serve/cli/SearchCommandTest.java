@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,15 @@ class SearchCommandTest {
   void aFindIsWrittenAsAScenarioThatFailsWhenItIsRun() throws IOException {
     String rules = "../scenarios/rules/blind-spots/absent-metric.yml";
 
-    Answer answer = search(SCENARIO, "--rules", rules, "--runs", "20", "--out", folder.toString());
+    Answer answer =
+        search(
+            SCENARIO,
+            "--rules",
+            rules,
+            "--runs",
+            Soak.ENABLED ? "20" : "4",
+            "--out",
+            folder.toString());
 
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.FAILED);
     String again =

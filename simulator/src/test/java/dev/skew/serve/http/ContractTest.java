@@ -153,10 +153,7 @@ class ContractTest {
 
   /** So that there is a result to be as described. */
   private void waitFor(String work) {
-    JsonNode told = server.get(work);
-    while (!told.get("over").asBoolean()) {
-      told = server.get(work);
-    }
+    server.awaitJob(work);
   }
 
   private DocumentedCall withRecording(DocumentedCall call) {

@@ -41,10 +41,7 @@ class DebtEndpointsTest {
     String debt =
         "/api/debts/" + begin(Map.of("decision", decision, "lastSeed", 2)).get("id").asText();
 
-    JsonNode told = server.get(debt);
-    while (!told.get("over").asBoolean()) {
-      told = server.get(debt);
-    }
+    JsonNode told = server.awaitJob(debt);
 
     assertThat(told.get("done").asInt()).isEqualTo(4);
     JsonNode ledger = told.get("ledger");
@@ -61,10 +58,8 @@ class DebtEndpointsTest {
                 .get("id")
                 .asText();
 
-    JsonNode told = RunningServer.json(server.ask("DELETE", debt, "", ""));
-    while (!told.get("over").asBoolean()) {
-      told = server.get(debt);
-    }
+    assertThat(server.ask("DELETE", debt, "", "").statusCode()).isEqualTo(200);
+    JsonNode told = server.awaitJob(debt);
 
     assertThat(told.get("runs").asInt()).isEqualTo(2000);
     assertThat(told.get("done").asInt()).isLessThan(2000);

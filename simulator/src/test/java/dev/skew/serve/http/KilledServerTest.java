@@ -13,6 +13,8 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.simulation.UnreadableRecordingException;
+import dev.skew.testkit.Poll;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +56,7 @@ class KilledServerTest {
 
   private final List<String> sandboxes = new ArrayList<>();
 
-  private final List<Order> acknowledged = new ArrayList<>();
+  private final List<Order> acknowledged = new CopyOnWriteArrayList<>();
 
   private int commands;
 
@@ -72,7 +75,7 @@ class KilledServerTest {
   @Test
   void everySandboxComesBackWithEveryCommand(@TempDir Path folder)
       throws IOException, ScenarioException, UnreadableRecordingException {
-    int kills = Integer.getInteger("skew.kills", 10);
+    int kills = Integer.getInteger("skew.kills", Soak.ENABLED ? 10 : 1);
     for (int life = 0; life < kills; life++) {
       try (ServerProcess server = ServerProcess.start(folder)) {
         if (life % KILLS_OF_A_SANDBOX == 0) {
@@ -80,6 +83,10 @@ class KilledServerTest {
           found(server);
         }
         CompletableFuture<Void> work = CompletableFuture.runAsync(() -> work(server));
+        if (life % KILLS_OF_A_SANDBOX == 0) {
+          // Without acknowledged commands there would be nothing to lose.
+          Poll.until(() -> acknowledged.size() >= SANDBOXES);
+        }
         server.run(Duration.ofMillis(random.nextInt(2000)));
         server.kill();
         work.join();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.journal.JournalException;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -101,9 +102,14 @@ final class RunningServer implements AutoCloseable {
         sandbox + "/clock",
         "{\"action\": \"run-until\", \"until\": \"" + second + "s\"}",
         trainer);
-    while (json(ask("GET", sandbox, "", trainer)).get("virtualSeconds").asDouble() < second) {
-      Thread.onSpinWait();
-    }
+    Poll.until(
+        () -> json(ask("GET", sandbox, "", trainer)).get("virtualSeconds").asDouble() >= second);
+  }
+
+  /** Waits for a sweep, tuning, search or debt calculation, and returns its final state. */
+  JsonNode awaitJob(String path) {
+    Poll.until(() -> get(path).get("over").asBoolean());
+    return get(path);
   }
 
   @Override

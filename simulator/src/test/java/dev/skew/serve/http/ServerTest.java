@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -107,9 +108,7 @@ class ServerTest {
     String replayed =
         "/api/sandboxes/"
             + server.post("/api/recordings?rush=true", recording.body()).get("id").asText();
-    while (!server.get(replayed).get("state").asText().equals("paused")) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> server.get(replayed).get("state").asText().equals("paused"));
 
     assertThat(server.get(replayed).get("virtualSeconds").asInt()).isEqualTo(150);
     assertThat(server.get(replayed).get("traceHash"))
@@ -155,13 +154,9 @@ class ServerTest {
             .put("runs", 10_000)
             .toString();
     String search = "/api/searches/" + server.post("/api/searches", order).get("id").asText();
-    while (server.get(search).at("/result/findings").isEmpty()) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> !server.get(search).at("/result/findings").isEmpty());
     server.ask("DELETE", search, "", "");
-    while (!server.get(search).get("over").asBoolean()) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> server.get(search).get("over").asBoolean());
 
     JsonNode result = server.get(search).get("result");
     assertThat(result.get("runs").asInt()).isBetween(1, 9_999);
@@ -174,9 +169,7 @@ class ServerTest {
     JsonNode begun =
         server.post("/api/sweeps", "{\"scenario\": \"calibration/loss-none\", \"lastSeed\": 5}");
     String sweep = "/api/sweeps/" + begun.get("id").asText();
-    while (!server.get(sweep).get("over").asBoolean()) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> server.get(sweep).get("over").asBoolean());
 
     assertThat(server.get(sweep).get("done").asInt()).isEqualTo(5);
     assertThat(server.get(sweep).get("failed").asInt()).isZero();

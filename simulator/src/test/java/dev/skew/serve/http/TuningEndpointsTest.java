@@ -60,10 +60,7 @@ class TuningEndpointsTest {
     JsonNode begun = begin(Map.of("lastSeed", 8, "require", "recall>=0.95"));
     String tuning = "/api/tunings/" + begun.get("id").asText();
 
-    JsonNode told = server.get(tuning);
-    while (!told.get("over").asBoolean()) {
-      told = server.get(tuning);
-    }
+    JsonNode told = server.awaitJob(tuning);
 
     assertThat(told.get("done").asInt()).isEqualTo(8);
     assertThat(told.at("/result/rules/0/silence/reason").asText()).startsWith("waits for 5m");

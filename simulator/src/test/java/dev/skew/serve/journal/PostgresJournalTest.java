@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ class PostgresJournalTest extends JournalContract {
   }
 
   @Test
+  @Tag("soak") // waits for the circuit breaker; JournalOutageTest covers a short outage
   @ExtendWith(SilentLog.class)
   void nothingAcknowledgedIsLostInAnOutage() throws Exception {
     JournalSettings settings = newPlace();
