@@ -19,6 +19,7 @@
   <modules>
     <module>visualizer</module>
     <module>simulator</module>
+    <module>format.pom.xml</module>
     <module>scenarios</module>
     <module>benchmarks</module>
   </modules>
@@ -62,7 +63,7 @@
     <!-- As in the launcher. Otherwise optimizing takes two fifths of a test process's time. -->
     <jit.argLine>-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
     <!-- Most garbage dies young. The option for huge pages exists only on Linux. -->
-    <heap.argLine>-Xms1g -Xmx2g -Xmn512m -XX:MetaspaceSize=256m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.argLine>
+    <heap.argLine>-Xms2g -Xmx3g -Xmn1g -XX:MetaspaceSize=256m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.argLine>
     <skew.soak>false</skew.soak>
     <excludedGroups>soak</excludedGroups>
     <jdk25.argLine>${jit.argLine} ${heap.argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
@@ -314,6 +315,7 @@
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <skew.soak>${skew.soak}</skew.soak>
+              <skew.scenarios>${maven.multiModuleProjectDirectory}/scenarios</skew.scenarios>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -377,14 +379,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>process-sources</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -198,13 +198,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Some tests wait for a browser, a database or the clock while others count. -->
-          <forkCount>2</forkCount>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -302,7 +295,6 @@
                 </goals>
                 <configuration>
                   <jvm>${env.JAVA25_HOME}/bin/java</jvm>
-                  <forkCount>1</forkCount>
                   <argLine>${jdk25.argLine}</argLine>
                   <reportsDirectory>${project.build.directory}/surefire-reports-jdk25</reportsDirectory>
                   <includes>
