@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -122,5 +123,10 @@ record AlteredRun(Scenario scenario, List<TimedCommand> commands) {
             expect,
             scenario.drill()),
         commands);
+  }
+
+  /** The seeds on which the variants of an incident are tested. */
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, Boolean.getBoolean("skew.soak") ? 3 : 1);
   }
 }

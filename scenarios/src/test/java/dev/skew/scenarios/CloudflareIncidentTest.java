@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** One broken link of three is all that it takes, and what ends it. */
 class CloudflareIncidentTest {
@@ -21,7 +21,7 @@ class CloudflareIncidentTest {
   private static final int END = 540;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void whileTheLinkIsWholeNothingHappens(long seed) {
     AlteredRun incident = AlteredRun.of("cloudflare-2020").without("switch");
 
@@ -36,7 +36,7 @@ class CloudflareIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void aLinkThatIsNotMendedNeverLetsTheElectionsEnd(long seed) {
     List<String> members = leaderFirst(seed);
     AlteredRun incident = broken(members);
@@ -53,7 +53,7 @@ class CloudflareIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void aMemberThatIsTakenAwayEndsThemAlthoughTheLinkStaysBroken(long seed) {
     List<String> members = leaderFirst(seed);
     AlteredRun incident = broken(members).typing(120, "chaos node crash --nodes " + members.get(1));
@@ -70,7 +70,7 @@ class CloudflareIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void aLinkBetweenTwoFollowersIsNotMissed(long seed) {
     List<String> members = leaderFirst(seed);
     AlteredRun incident =

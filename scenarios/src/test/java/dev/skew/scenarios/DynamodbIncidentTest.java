@@ -8,7 +8,7 @@ import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ten seconds begin it, and only a pause with a slow return after it ends it. */
 class DynamodbIncidentTest {
@@ -18,7 +18,7 @@ class DynamodbIncidentTest {
   private static final int END = 240;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void withoutTheDisruptionTheMetadataServiceBearsTheLoad(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("disruption", "pause", "readmit");
 
@@ -31,7 +31,7 @@ class DynamodbIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void leftAloneItStaysBrokenAlthoughTheDisruptionIsOver(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("pause", "readmit");
 
@@ -41,7 +41,7 @@ class DynamodbIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void afterAPauseAloneAllAskAtOnceAgain(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("readmit");
 
@@ -51,7 +51,7 @@ class DynamodbIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void withoutAPauseFewerCustomersAreStillTooMany(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("pause");
 

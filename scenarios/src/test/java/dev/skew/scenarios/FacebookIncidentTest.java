@@ -8,7 +8,7 @@ import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The loop outlives the value that began it, and ends when nobody asks any more. */
 class FacebookIncidentTest {
@@ -18,7 +18,7 @@ class FacebookIncidentTest {
   private static final int END = 230;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void withoutTheInvalidValueTheCachesSpareTheDatabase(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT).without("invalid-value", "site-off", "let-users-back");
@@ -32,7 +32,7 @@ class FacebookIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void leftAloneItStaysBrokenAlthoughTheValueIsRight(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("site-off", "let-users-back");
 
@@ -42,7 +42,7 @@ class FacebookIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void fewerUsersAreStillTooManyWhileTheSiteIsOn(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("site-off");
 

@@ -12,7 +12,7 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** It is the promotion that outlives the cut, and the merge that makes it safe to go back. */
 class GithubIncidentTest {
@@ -22,7 +22,7 @@ class GithubIncidentTest {
   private static final Expectation LOSSES = whatever(Invariant.ACKNOWLEDGED_WRITES);
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void theCutAloneEndsWithTheLink(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT)
@@ -40,7 +40,7 @@ class GithubIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void afterThePromotionTheLinkComesBackAndNothingEnds(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT).without("refused", "follow", "rebuild", "fail-back");
@@ -58,7 +58,7 @@ class GithubIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void beforeAMergeTheWayBackIsRefused(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("rebuild").expecting(LOSSES);
 
@@ -73,7 +73,7 @@ class GithubIncidentTest {
 
   /** By hand, since MySQL Shell promotes nobody whose applier an error has stopped. */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void goingBackByForceBeforeAMergeLosesWhatTheWestHasWritten(long seed) {
     AlteredRun merged = AlteredRun.of(INCIDENT);
     AlteredRun forced =

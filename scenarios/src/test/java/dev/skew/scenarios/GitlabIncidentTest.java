@@ -7,7 +7,7 @@ import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The replica falls out of the log because of the load, and only a copy brings it back. */
 class GitlabIncidentTest {
@@ -15,7 +15,7 @@ class GitlabIncidentTest {
   private static final String INCIDENT = "gitlab-2017";
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void withoutTheLoadTheReplicaCatchesUp(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT)
@@ -34,7 +34,7 @@ class GitlabIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void aReplicaThatFollowsOutlivesTheLoad(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("stands-still", "start-again", "rebuild");
 
@@ -49,7 +49,7 @@ class GitlabIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void withoutACopyItStaysBrokenAlthoughTheLoadIsGone(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT)

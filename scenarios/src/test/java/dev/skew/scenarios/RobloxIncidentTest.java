@@ -7,7 +7,7 @@ import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A slow disk costs the cluster nothing, unless it is the leader's, and for as long as it is. */
 class RobloxIncidentTest {
@@ -17,7 +17,7 @@ class RobloxIncidentTest {
   private static final String SLOW = "chaos node disk --fault slow --latency 1300ms --nodes ";
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void theSameDiskBelowAFollowerIsNotNoticed(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT).without("slow-leader", "keep-out").typing(30, SLOW + "follower");
@@ -33,7 +33,7 @@ class RobloxIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void aSlowLeaderThatIsLetLeadStaysSlowToTheEnd(long seed) {
     AlteredRun incident = AlteredRun.of(INCIDENT).without("keep-out");
 
@@ -48,7 +48,7 @@ class RobloxIncidentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("dev.skew.scenarios.AlteredRun#seeds")
   void anotherSlowServerThatComesToLeadIsAsSlow(long seed) {
     AlteredRun incident =
         AlteredRun.of(INCIDENT).without("slow-leader").typing(30, SLOW + "followers");

@@ -19,6 +19,7 @@ import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.testkit.Soak;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -28,21 +29,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Asks a real Prometheus 2 and this program the same of the same dump, at an instant and over the
  * whole run: every expression of the shipped rules, and queries of every kind about what is there.
  */
 class PrometheusTest {
-
-  /** Scenarios and how many seconds of them. */
-  private static final String TRUTH_CRISIS = "truth-crisis, 50";
-
-  private static final String RETRY_STORM = "retry-storm, 90";
-  private static final String REPLICA_LAG = "replica-lag-injection, 150";
 
   private static final int QUESTIONS = 200;
   private static final long STEP_MILLIS = 7_100;
@@ -53,8 +50,17 @@ class PrometheusTest {
 
   @TempDir Path folder = Path.of("");
 
+  /** Scenarios and how many seconds of them. */
+  static Stream<Arguments> runs() {
+    return Stream.of(
+            Arguments.of("truth-crisis", 50L),
+            Arguments.of("retry-storm", 90L),
+            Arguments.of("replica-lag-injection", 150L))
+        .limit(Soak.ENABLED ? 3 : 1);
+  }
+
   @ParameterizedTest
-  @CsvSource({TRUTH_CRISIS, RETRY_STORM, REPLICA_LAG})
+  @MethodSource("runs")
   void prometheusGivesTheSameAnswers(String scenario, long seconds)
       throws IOException, InterruptedException, ScenarioException, OpenMetricsException {
     RealTools.require("promtool", "prometheus");
@@ -78,7 +84,7 @@ class PrometheusTest {
   }
 
   @ParameterizedTest
-  @CsvSource({TRUTH_CRISIS, RETRY_STORM, REPLICA_LAG})
+  @MethodSource("runs")
   void promtoolFindsTheSameAlerts(String scenario, long seconds)
       throws IOException, InterruptedException, ScenarioException {
     RealTools.require("promtool");

@@ -7,21 +7,21 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rules with one known hole each, searched until something is found. One is searched by default and
- * three in the soak profile; {@code -Dskew.planted=2000} searches all, each in so many runs at
- * most.
+ * Rules with one known hole each, searched until something is found. Three that take few runs are
+ * searched by default; {@code -Dskew.planted=2000} searches all, each in so many runs at most.
  */
+@Tag("soak") // SearchCommandTest finds one of these by default
 class PlantedBlindSpotsTest {
 
   private static final Path SCENARIOS = Path.of("../scenarios");
@@ -30,9 +30,7 @@ class PlantedBlindSpotsTest {
 
   static Stream<String> planted() throws IOException {
     if (Integer.getInteger("skew.planted") == null) {
-      return Soak.ENABLED
-          ? Stream.of("absent-metric", "up-only", "wrong-label")
-          : Stream.of("up-only");
+      return Stream.of("absent-metric", "up-only", "wrong-label");
     }
     try (Stream<Path> files = Files.list(RULES)) {
       return files

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -44,15 +43,10 @@ class DocumentedCommandsTest {
 
   @TempDir private static Path written = Path.of("");
 
-  /** As the launcher does. */
+  /** As the launcher does. Maven sets the same directory for all tests. */
   @BeforeAll
   static void sayWhereScenariosAre() throws IOException {
     System.setProperty(SCENARIOS, root().resolve("scenarios").toString());
-  }
-
-  @AfterAll
-  static void forget() {
-    System.clearProperty(SCENARIOS);
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Has a browser look at the page of a running server: {@code visualizer/test} holds what it tries.
  * The soak profile saves screenshots of each view in {@code visualizer/target/screenshots}.
  */
+@Order(1)
 class BrowserTest {
 
   private static final Path PAGE = Path.of("../visualizer");

@@ -10,16 +10,32 @@ import org.slf4j.LoggerFactory;
 /** For a test that provokes what would be logged, page after page. */
 public final class SilentLog implements BeforeEachCallback, AfterEachCallback {
 
-  private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-  private final Level usual = root.getLevel();
+  private static final Logger ROOT = rootLogger();
+  private static final Level USUAL = ROOT.getLevel();
+
+  /** The number of running tests that use this extension. */
+  private static int users;
 
   @Override
   public void beforeEach(ExtensionContext context) {
-    root.setLevel(Level.OFF);
+    addUsers(1);
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
-    root.setLevel(usual);
+    addUsers(-1);
+  }
+
+  private static synchronized void addUsers(int change) {
+    users += change;
+    ROOT.setLevel(users > 0 ? Level.OFF : USUAL);
+  }
+
+  /** SLF4J returns a substitute logger while another thread initializes it under this lock. */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
+  private static Logger rootLogger() {
+    synchronized (LoggerFactory.class) {
+      return (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    }
   }
 }
