@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.rehearse.scenario.Model;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,6 +15,7 @@ import java.util.OptionalLong;
  * @param untilNanos where the run was told to stop; empty for the scenario's own duration
  * @param checkpoints in the order of their instants
  * @param flaw where the recording stops being whole, and why; empty when it is whole to its end
+ * @param model under which it ran
  */
 public record Recording(
     String version,
@@ -23,11 +25,34 @@ public record Recording(
     List<TimedCommand> commands,
     OptionalLong untilNanos,
     List<Checkpoint> checkpoints,
-    Optional<String> flaw) {
+    Optional<String> flaw,
+    Model model) {
 
   public Recording {
     commands = List.copyOf(commands);
     checkpoints = List.copyOf(checkpoints);
+  }
+
+  /** A recording of a run under the default model. */
+  public Recording(
+      String version,
+      String scenarioFile,
+      String scenarioText,
+      long seed,
+      List<TimedCommand> commands,
+      OptionalLong untilNanos,
+      List<Checkpoint> checkpoints,
+      Optional<String> flaw) {
+    this(
+        version,
+        scenarioFile,
+        scenarioText,
+        seed,
+        commands,
+        untilNanos,
+        checkpoints,
+        flaw,
+        Model.DEFAULT);
   }
 
   /** The last instant for which there is something to compare; zero when there is none. */

@@ -7,10 +7,11 @@ package dev.skew.rehearse.simulation;
 final class RecordingFormat {
 
   /** Raised when a reader of the earlier number would misunderstand the file. */
-  static final int NUMBER = 1;
+  static final int NUMBER = 2;
 
   static final String FORMAT = "skew-recording";
   static final String VERSION = "version";
+  static final String MODEL = "model";
   static final String SEED = "seed";
   static final String UNTIL = "until";
   static final String SCENARIO_FILE = "scenario-file";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.rehearse.scenario.Model;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -52,10 +53,10 @@ public final class RecordingReader {
           "this is no recording: its first line does not say so");
     }
     int number = header.path(RecordingFormat.FORMAT).asInt();
-    if (number != RecordingFormat.NUMBER) {
+    if (number < 1 || number > RecordingFormat.NUMBER) {
       throw new UnreadableRecordingException(
           String.format(
-              "written in format %d by version %s; this version reads format %d",
+              "written in format %d by version %s; this version reads formats 1 to %d",
               number, header.path(RecordingFormat.VERSION).asText(), RecordingFormat.NUMBER));
     }
     if (!isText(header, RecordingFormat.VERSION) || !isNumber(header, RecordingFormat.SEED)) {
@@ -64,6 +65,7 @@ public final class RecordingReader {
     if (header.has(RecordingFormat.UNTIL) && !isInstant(header, RecordingFormat.UNTIL)) {
       throw new UnreadableRecordingException("line 1: until must be an instant in nanoseconds");
     }
+    Model model = model(header);
     JsonNode scenario = needed("its scenario");
     if (!isText(scenario, RecordingFormat.SCENARIO_FILE)
         || !isText(scenario, RecordingFormat.SCENARIO_TEXT)) {
@@ -80,7 +82,22 @@ public final class RecordingReader {
             ? OptionalLong.of(header.path(RecordingFormat.UNTIL).asLong())
             : OptionalLong.empty(),
         checkpoints,
-        Optional.ofNullable(flaw));
+        Optional.ofNullable(flaw),
+        model);
+  }
+
+  private static Model model(JsonNode header) throws UnreadableRecordingException {
+    if (!header.has(RecordingFormat.MODEL)) {
+      return Model.UNVERSIONED;
+    }
+    if (!isNumber(header, RecordingFormat.MODEL)) {
+      throw new UnreadableRecordingException("line 1: model must be a whole number");
+    }
+    try {
+      return Model.of(header.path(RecordingFormat.MODEL).asLong());
+    } catch (IllegalArgumentException e) {
+      throw new UnreadableRecordingException("line 1: " + e.getMessage());
+    }
   }
 
   private void readHistory() throws IOException {

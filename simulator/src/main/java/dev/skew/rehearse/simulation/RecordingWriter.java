@@ -31,6 +31,7 @@ public final class RecordingWriter implements RunListener {
           json.writeNumberField(RecordingFormat.FORMAT, RecordingFormat.NUMBER);
           json.writeStringField(RecordingFormat.VERSION, recording.version());
           json.writeNumberField(RecordingFormat.SEED, recording.seed());
+          json.writeNumberField(RecordingFormat.MODEL, recording.model().number());
           if (recording.untilNanos().isPresent()) {
             json.writeNumberField(RecordingFormat.UNTIL, recording.untilNanos().getAsLong());
           }

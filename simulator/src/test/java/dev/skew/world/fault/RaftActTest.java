@@ -93,7 +93,7 @@ class RaftActTest {
   @Test
   void whatTheToolRefusesIsNotBegun() throws FaultSyntaxException {
     world.operated(group);
-    group.refusal = Optional.of("no leader endpoint given at [etcd-0]");
+    group.refusal = Optional.of(Reason.verbatim("no leader endpoint given at [etcd-0]"));
     world.schedule(
         TimelineEntry.at(
             Duration.ofSeconds(1), FaultGrammar.parse("chaos raft move-leader --to etcd-1")));

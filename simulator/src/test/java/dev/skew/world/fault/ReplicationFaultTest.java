@@ -138,7 +138,7 @@ class ReplicationFaultTest {
 
   @Test
   void whatAServerRefusesIsNotDone() {
-    servers.refusal = Optional.of("the PRIMARY is not available");
+    servers.refusal = Optional.of(Reason.verbatim("the PRIMARY is not available"));
 
     schedule(1, "chaos replication promote --node mysql-1");
 

@@ -1,0 +1,20 @@
+package dev.skew.serve.result;
+
+import dev.skew.rehearse.simulation.Checkpoint;
+
+/** Describes where a replay differs from the stored history. */
+public final class DivergenceText {
+
+  private DivergenceText() {}
+
+  /** A sentence about the first pair of checkpoints that differ. */
+  public static String of(Checkpoint recorded, Checkpoint replayed) {
+    return "replay diverged at %s: expected hash %s after %s, got %s after %s"
+        .formatted(
+            Words.clock(Math.min(recorded.atNanos(), replayed.atNanos())),
+            recorded.hash(),
+            Words.count(recorded.events(), "event"),
+            replayed.hash(),
+            Words.count(replayed.events(), "event"));
+  }
+}
