@@ -201,6 +201,9 @@ paths:
                         scenario: { type: string, description: Not told of drills. }
                         drill: { type: boolean }
                         created: { type: string, format: date-time }
+                        unreadable:
+                          type: string
+                          description: Why the server cannot open it. It can still be deleted.
         "401": { $ref: "#/components/responses/Unauthorized" }
 
   /api/sandboxes/{id}:
@@ -217,6 +220,7 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Sandbox" }
         "401": { $ref: "#/components/responses/Unauthorized" }
+        "409": { $ref: "#/components/responses/Conflict" }
         "404": { $ref: "#/components/responses/NotFound" }
     delete:
       tags: [Sandboxes]
@@ -258,6 +262,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
+        "409": { $ref: "#/components/responses/Conflict" }
         "404": { $ref: "#/components/responses/NotFound" }
 
   /api/sandboxes/{id}/commands:
@@ -1663,7 +1668,7 @@ paths:
     get:
       tags: [Server]
       operationId: readiness
-      summary: Whether it can work
+      summary: Whether the server is ready and its journal accepts writes
       security: []
       responses:
         "200": { $ref: "#/components/responses/Word" }
@@ -2310,6 +2315,10 @@ components:
           type: [string, object]
           description: "A name, the text of a scenario file, or the same as an object."
         seed: { type: integer, default: 1, description: The same seed gives the same history. }
+        model:
+          type: integer
+          minimum: 1
+          description: "Version of the simulation model (default: the scenario's own, or else 2)."
         speed:
           type: number
           default: 1
@@ -2342,6 +2351,11 @@ components:
         id: { $ref: "#/components/schemas/Id" }
         scenario: { type: string }
         seed: { type: integer }
+        model: { type: integer, description: Version of the simulation model. }
+        verified:
+          type: boolean
+          description: "For a recording: whether all of it was replayed within five seconds, with equal hashes."
+        divergence: { type: string, description: "For a recording: where the replay first differs." }
         tokens:
           type: object
           required: [trainer, onCall]
@@ -2355,6 +2369,7 @@ components:
         id: { $ref: "#/components/schemas/Id" }
         scenario: { type: string }
         seed: { type: integer }
+        model: { type: integer, description: Version of the simulation model. }
         tokens:
           type: object
           required: [trainer, onCall]
@@ -2572,6 +2587,13 @@ components:
         speed: { type: number }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         date: { type: string, format: date-time, description: The date in the sandbox. }
+        model: { type: integer, description: Version of the simulation model. }
+        limit: { type: string, description: The memory limit at which the server paused it. }
+        divergence:
+          type: string
+          description: |-
+            Where the run differs from its stored history. Other responses about the sandbox have the same
+            text in the header `X-Skew-Divergence`.
         scenario: { type: string, description: For the trainer. }
         seed: { type: integer, description: For the trainer. }
         endSeconds: { type: number, description: "When the run is over, for the trainer." }

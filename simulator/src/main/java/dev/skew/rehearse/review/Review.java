@@ -42,6 +42,11 @@ public record Review(
     worths = List.copyOf(worths);
   }
 
+  /** The same review with the score that was stored when the drill ended. */
+  public Review withScore(Score stored) {
+    return new Review(request, report, stored, timeline, signs, worths);
+  }
+
   /** Who made a line of the timeline. */
   public enum Source {
     /** The scenario, of which nobody on call knew. */

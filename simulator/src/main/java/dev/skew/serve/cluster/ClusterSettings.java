@@ -21,7 +21,7 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
   private static final String SECTION = "skew.cluster";
 
   /** What a message holds besides a scenario that was sent with a request. */
-  private static final long ENVELOPE_BYTES = 64 * 1024;
+  private static final long ENVELOPE_BYTES = 256 * 1024;
 
   /**
    * Reads the section {@code skew.cluster}.

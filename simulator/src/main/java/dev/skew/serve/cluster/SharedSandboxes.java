@@ -3,6 +3,7 @@ package dev.skew.serve.cluster;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.SandboxEntity;
+import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Worlds;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -43,7 +44,7 @@ public final class SharedSandboxes {
                     Entity.of(
                             SandboxEntity.KEY,
                             entity -> SandboxEntity.create(entity.getEntityId(), worlds, url))
-                        .withStopMessage(SandboxEntity.Move.MOVE)),
+                        .withStopMessage(SandboxProtocol.Move.MOVE)),
             ClusterSingleton.get(system).init(SingletonActor.of(Directory.create(), "directory")),
             system.scheduler());
     wakeWhenServersChange(context, sandboxes);

@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -84,6 +85,14 @@ final class Bodies {
       json.writeEndObject();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Writes a text field if it has a value. */
+  static void optional(JsonGenerator json, String field, Optional<String> value)
+      throws IOException {
+    if (value.isPresent()) {
+      json.writeStringField(field, value.get());
     }
   }
 
@@ -162,7 +171,7 @@ final class Bodies {
   }
 
   private static String wanted(Class<?> type) {
-    if (type == Long.class) {
+    if (type == Long.class || type == Integer.class) {
       return "a whole number";
     }
     if (type == Double.class) {

@@ -1,7 +1,7 @@
 package dev.skew.serve.http;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.serve.sandbox.SandboxEntity.Description;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

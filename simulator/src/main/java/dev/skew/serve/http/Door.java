@@ -1,9 +1,9 @@
 package dev.skew.serve.http;
 
 import dev.skew.serve.http.Endpoint.Access;
-import dev.skew.serve.sandbox.SandboxEntity;
-import dev.skew.serve.sandbox.SandboxEntity.Description;
 import dev.skew.serve.sandbox.SandboxException;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Token;
 import java.util.ArrayList;
@@ -208,15 +208,38 @@ final class Door {
       @Nullable String token,
       boolean isOfServer) {
     return sandboxes
-        .<Description>ask(id, SandboxEntity.Describe::new)
+        .<Description>ask(id, SandboxProtocol.Describe::new)
         .thenCompose(
             description -> {
               Role role = isOfServer ? Role.TRAINER : roleOf(token, description);
               if (endpoint.access() == Access.TRAINER && role != Role.TRAINER) {
                 throw new Problem(StatusCodes.FORBIDDEN, "this is for the trainer of the sandbox");
               }
-              return endpoint.handler().handle(call(request, variables, role, description));
+              return endpoint
+                  .handler()
+                  .handle(call(request, variables, role, description))
+                  .thenApply(response -> withDivergence(response, description));
+            })
+        .exceptionallyCompose(
+            failure -> {
+              if (!SandboxException.caused(failure, SandboxException.Kind.UNREADABLE)
+                  || !SandboxEndpoints.isDeletion(endpoint)) {
+                return CompletableFuture.failedFuture(failure);
+              }
+              // Not even the sandbox's tokens can be read, so access to the server decides.
+              if (!isOfServer && !serverKey.isEmpty()) {
+                throw unknownToken(token);
+              }
+              return endpoint.handler().handle(call(request, variables, Role.TRAINER, null));
             });
+  }
+
+  private static HttpResponse withDivergence(HttpResponse response, Description sandbox) {
+    return sandbox
+        .status()
+        .divergence()
+        .map(text -> response.addHeader(RawHeader.create("X-Skew-Divergence", text)))
+        .orElse(response);
   }
 
   private Call call(
@@ -260,7 +283,8 @@ final class Door {
   private HttpResponse refusal(HttpRequest request, String requestId, Throwable failure) {
     Throwable cause = causeOf(failure);
     request.discardEntityBytes(materializer);
-    Problem problem = problemOf(cause);
+    Problem problem =
+        problemOf(SandboxException.in(cause).map(Throwable.class::cast).orElse(cause));
     if (problem == null) {
       LOG.atError().addKeyValue("request", requestId).setCause(cause).log("a request failed");
       problem =
@@ -286,8 +310,8 @@ final class Door {
           switch (refused.kind()) {
             case UNKNOWN -> StatusCodes.NOT_FOUND;
             case MALFORMED -> StatusCodes.BAD_REQUEST;
-            case CONFLICT -> StatusCodes.CONFLICT;
-            case MOVED, UNSTORED -> StatusCodes.SERVICE_UNAVAILABLE;
+            case CONFLICT, UNREADABLE -> StatusCodes.CONFLICT;
+            case MOVED, UNSTORED, UNAVAILABLE -> StatusCodes.SERVICE_UNAVAILABLE;
             case BROKEN -> StatusCodes.INTERNAL_SERVER_ERROR;
           },
           String.valueOf(refused.getMessage()));

@@ -14,6 +14,7 @@ import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.rehearse.review.Review;
 import dev.skew.rehearse.review.ReviewJson;
 import dev.skew.rehearse.review.ReviewMarkdown;
@@ -21,11 +22,11 @@ import dev.skew.rehearse.review.ReviewPage;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.Handling;
-import dev.skew.serve.sandbox.SandboxEntity;
+import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Saying;
 import dev.skew.serve.sandbox.World;
@@ -47,13 +48,17 @@ final class DrillEndpoints {
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N} ._-]{1,40}");
 
   private final Sandboxes sandboxes;
+  private final FinalScores scores;
+  private final BudgetedRunner runner;
   private final Executor blocking;
 
   /**
    * @param blocking for runs that are lived through again
    */
-  DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
+  DrillEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
     this.sandboxes = sandboxes;
+    this.scores = new FinalScores(sandboxes);
+    this.runner = runner;
     this.blocking = blocking;
   }
 
@@ -164,11 +169,16 @@ final class DrillEndpoints {
 
   private CompletionStage<Claim> say(Call call, Claim claim) {
     String words = claim.line().replaceFirst("^claim ", "");
-    return keep(call, new Saying(claim.who(), claim.atNanos(), words)).thenApply(kept -> claim);
+    return keep(call, new Saying(claim.who(), claim.atNanos(), words))
+        .thenApply(
+            kept -> {
+              long atNanos = kept.sayings().get(kept.sayings().size() - 1).atNanos();
+              return new Claim(claim.who(), atNanos, claim.what(), claim.nodes());
+            });
   }
 
   private CompletionStage<Handling> keep(Call call, Saying saying) {
-    return sandboxes.ask(call.id(), replyTo -> new SandboxEntity.Say(saying, replyTo));
+    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.Say(saying, replyTo));
   }
 
   private static String named(@Nullable String who) {
@@ -259,6 +269,16 @@ final class DrillEndpoints {
   }
 
   private CompletionStage<HttpResponse> score(Call call) {
+    return scores
+        .of(call.id())
+        .thenCompose(
+            stored ->
+                stored.isPresent()
+                    ? ServerEndpoints.answer("application/json", stored.get())
+                    : scoreSoFar(call));
+  }
+
+  private CompletionStage<HttpResponse> scoreSoFar(Call call) {
     return lived(call).thenApplyAsync(lived -> score(lived.request(), log(lived, call)), blocking);
   }
 
@@ -283,21 +303,25 @@ final class DrillEndpoints {
     return log(lived, call.sandbox().handling(), levels(call));
   }
 
-  private static HttpResponse score(RunRequest request, DrillLog log) {
+  private HttpResponse score(RunRequest request, DrillLog log) {
     DrillWatch watch = new DrillWatch(request, log);
-    Score score = Score.of(watch, new Simulation().run(request, watch), log);
+    Score score = Score.of(watch, runner.run(request, watch), log);
     return Bodies.json(json -> ScoreJson.write(json, score));
   }
 
   /** What is read afterwards: each act is left out once, which takes a run for each. */
   private CompletionStage<HttpResponse> report(Call call) {
     String accepted = call.header("Accept").orElse("");
+    String stored = call.sandbox().score();
     return lived(call)
         .thenApplyAsync(
-            lived ->
-                Review.of(new Simulation(), lived.request(), log(lived, call), lived.rules(), true),
+            lived -> Review.of(runner, lived.request(), log(lived, call), lived.rules(), true),
             blocking)
-        .thenCompose(review -> answer(review, accepted));
+        .thenCompose(
+            review ->
+                answer(
+                    stored == null ? review : review.withScore(ScoreReader.read(stored)),
+                    accepted));
   }
 
   private static CompletionStage<HttpResponse> answer(Review review, String accepted) {

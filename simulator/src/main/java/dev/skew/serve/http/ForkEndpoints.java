@@ -5,9 +5,9 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.Act;
 import dev.skew.rehearse.whatif.ComparisonJson;
@@ -19,6 +19,7 @@ import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.RunJson;
+import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
@@ -44,6 +45,7 @@ final class ForkEndpoints {
 
   private final Sandboxes sandboxes;
   private final Founder founder;
+  private final BudgetedRunner runner;
   private final Executor blocking;
 
   /** By sandbox, what is compared on this server; of several comparisons the latest. */
@@ -71,9 +73,10 @@ final class ForkEndpoints {
     }
   }
 
-  ForkEndpoints(Sandboxes sandboxes, Founder founder, Executor blocking) {
+  ForkEndpoints(Sandboxes sandboxes, Founder founder, BudgetedRunner runner, Executor blocking) {
     this.sandboxes = sandboxes;
     this.founder = founder;
+    this.runner = runner;
     this.blocking = blocking;
   }
 
@@ -152,15 +155,18 @@ final class ForkEndpoints {
     List<String> without = Objects.requireNonNullElse(order.without(), List.of());
     Plan plan = call.sandbox().plan();
     Pace pace = SandboxEndpoints.pace(order.speed() == null ? 0 : order.speed());
+    long sharedNanos = Math.min(at, base.nowNanos());
+    List<Checkpoint> shared =
+        call.sandbox().checkpoints().stream().filter(each -> each.atNanos() < sharedNanos).toList();
     if (with.isEmpty() && without.isEmpty()) {
       List<TimedCommand> past =
           base.request().commands().stream().filter(each -> each.atNanos() <= at).toList();
-      return founder.found(like(plan, plan.omission()), pace, new Past(past, at));
+      return founder.found(like(plan, plan.omission()), pace, new Past(past, at, shared));
     }
     try {
       Fork fork = Fork.of(whole(base.request()), at, with, without);
       Founder.Order other = like(plan, omission(plan.omission(), fork));
-      Past past = new Past(fork.request().commands(), at);
+      Past past = new Past(fork.request().commands(), at, shared);
       if (Boolean.FALSE.equals(order.compare())) {
         return founder.found(other, pace, past);
       }
@@ -177,7 +183,7 @@ final class ForkEndpoints {
     Headway headway = new Headway(fork.base().scenario().duration().toNanos());
     comparing.put(sandbox, headway);
     try {
-      return new ForkRunner(new Simulation(), rules, blocking).compare(fork, headway::watcher);
+      return new ForkRunner(runner, rules, blocking).compare(fork, headway::watcher);
     } finally {
       comparing.remove(sandbox, headway);
     }
@@ -191,7 +197,9 @@ final class ForkEndpoints {
         plan.ruleText(),
         omission,
         plan.isDrill(),
-        plan.hintLevels());
+        plan.hintLevels(),
+        Model.of(plan.model()),
+        plan.builtInRules());
   }
 
   /** To its end, not only as far as the sandbox has come. */

@@ -1,15 +1,19 @@
 package dev.skew.serve.http;
 
+import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Token;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -21,8 +25,10 @@ final class Founder {
 
   private final Sandboxes sandboxes;
   private final HttpSettings.Limits limits;
+  private final MemoryBudget budget;
 
-  Founder(Sandboxes sandboxes, HttpSettings.Limits limits) {
+  Founder(Sandboxes sandboxes, HttpSettings.Limits limits, MemoryBudget budget) {
+    this.budget = budget;
     this.sandboxes = sandboxes;
     this.limits = limits;
   }
@@ -31,6 +37,7 @@ final class Founder {
    * What a sandbox is made from.
    *
    * @param rules the text of a rule file, empty for the shipped ones
+   * @param builtInRules the rule files that apply if there is none
    */
   record Order(
       String scenarioFile,
@@ -39,18 +46,22 @@ final class Founder {
       String rules,
       Plan.Omission omission,
       boolean isDrill,
-      int hintLevels) {}
+      int hintLevels,
+      Model model,
+      List<Plan.RuleText> builtInRules) {}
+
+  /** The built-in rule files, to be stored with a sandbox that has no rules of its own. */
+  static List<Plan.RuleText> builtInRules(Model model) {
+    return RulePack.standardPacks().stream()
+        .map(pack -> new Plan.RuleText(pack.fileName(), model.ruleText(pack)))
+        .toList();
+  }
 
   /**
    * Understands a scenario.
    *
    * @throws Problem with everything that is wrong with it, or when it is larger than allowed
    */
-  Scenario read(String name, String text) {
-    return read(new ScenarioFolder.Named(name, text));
-  }
-
-  /** The same, under the model that the request selects. */
   Scenario read(ScenarioFolder.Named named) {
     Scenario scenario;
     try {
@@ -65,6 +76,11 @@ final class Founder {
               StatusCodes.BAD_REQUEST,
               "the scenario has %d nodes, %d are allowed".formatted(nodes, limits.nodes()))
           .with("limit", limits.nodes());
+    }
+    Optional<String> refusal = budget.refusal(scenario);
+    if (refusal.isPresent()) {
+      throw new Problem(StatusCodes.BAD_REQUEST, refusal.get())
+          .with("limit", budget.sandboxBytes());
     }
     return scenario;
   }
@@ -107,7 +123,9 @@ final class Founder {
             order.isDrill(),
             order.hintLevels(),
             new Plan.Keys(Token.hash(trainer), Token.hash(onCall)),
-            Instant.now());
+            Instant.now(),
+            order.model().number(),
+            order.rules().isEmpty() ? order.builtInRules() : List.of());
     return sandboxes
         .create(plan, pace, past, limits.sandboxes())
         .thenApply(
@@ -118,6 +136,7 @@ final class Founder {
                           json.writeStringField("id", id);
                           json.writeStringField("scenario", order.scenarioFile());
                           json.writeNumberField("seed", order.seed());
+                          json.writeNumberField("model", plan.model());
                           json.writeObjectFieldStart("tokens");
                           json.writeStringField("trainer", trainer);
                           json.writeStringField("onCall", onCall);

@@ -7,23 +7,29 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Recording;
 import dev.skew.rehearse.simulation.RecordingReader;
 import dev.skew.rehearse.simulation.RecordingWriter;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.simulation.UnreadableRecordingException;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.JunitResults;
 import dev.skew.serve.result.RunJson;
+import dev.skew.serve.result.Words;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.CheckpointVerifier;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
+import dev.skew.world.fault.FaultGrammar;
+import dev.skew.world.fault.FaultSyntaxException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,6 +39,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -42,19 +49,29 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 /** What has happened, to keep and to judge. */
 final class HistoryEndpoints {
 
+  /** How long an upload is verified before the reply. The sandbox verifies the rest as it runs. */
+  private static final long VERIFY_NANOS = 5_000_000_000L;
+
   private final Sandboxes sandboxes;
   private final Founder founder;
   private final String version;
+  private final BudgetedRunner runner;
   private final Executor blocking;
 
   /**
    * @param version of this program, for recordings
    * @param blocking for runs that are lived through again
    */
-  HistoryEndpoints(Sandboxes sandboxes, Founder founder, String version, Executor blocking) {
+  HistoryEndpoints(
+      Sandboxes sandboxes,
+      Founder founder,
+      BudgetedRunner runner,
+      String version,
+      Executor blocking) {
     this.sandboxes = sandboxes;
     this.founder = founder;
     this.version = version;
+    this.runner = runner;
     this.blocking = blocking;
   }
 
@@ -88,8 +105,9 @@ final class HistoryEndpoints {
                       request.commands(),
                       request.untilNanos(),
                       List.of(),
-                      Optional.empty()));
-              new Simulation().run(request, writer);
+                      Optional.empty(),
+                      request.scenario().model()));
+              runner.run(request, writer);
               writer.end();
               return text.toString();
             },
@@ -111,22 +129,68 @@ final class HistoryEndpoints {
     Pace pace = SandboxEndpoints.pace(number(call.parameter("speed").orElse("1")));
     boolean isRushing = call.flag("rush");
     return call.recording()
-        .thenCompose(
-            text -> {
-              Recording recording = read(text);
-              founder.read(recording.scenarioFile(), recording.scenarioText());
-              return founder.found(
-                  new Founder.Order(
-                      recording.scenarioFile().replaceFirst("\\.ya?ml$", ""),
-                      recording.scenarioText(),
-                      recording.seed(),
-                      "",
-                      Plan.Omission.NONE,
-                      false,
-                      DrillLog.ALL_HINTS),
-                  isRushing ? pace.rushingTo(recording.wholeUntilNanos()) : pace,
-                  new Past(recording.commands(), 0));
-            });
+        .thenApplyAsync(HistoryEndpoints::read, blocking)
+        .thenComposeAsync(
+            recording ->
+                open(recording, isRushing ? pace.rushingTo(recording.wholeUntilNanos()) : pace),
+            blocking);
+  }
+
+  private CompletionStage<HttpResponse> open(Recording recording, Pace pace) {
+    Scenario scenario =
+        founder.read(
+            new ScenarioFolder.Named(
+                recording.scenarioFile(), recording.scenarioText(), recording.model()));
+    recording.commands().forEach(HistoryEndpoints::requireValid);
+    CheckpointVerifier verifier = new CheckpointVerifier(recording.checkpoints());
+    boolean isVerified = verify(recording, scenario, verifier);
+    return founder.found(
+        new Founder.Order(
+            recording.scenarioFile().replaceFirst("\\.ya?ml$", ""),
+            recording.scenarioText(),
+            recording.seed(),
+            "",
+            Plan.Omission.NONE,
+            false,
+            DrillLog.ALL_HINTS,
+            recording.model(),
+            Founder.builtInRules(recording.model())),
+        pace,
+        new Past(recording.commands(), 0, recording.checkpoints()),
+        json -> {
+          json.writeBooleanField("verified", isVerified);
+          Bodies.optional(json, "divergence", verifier.divergence());
+        });
+  }
+
+  private static void requireValid(TimedCommand command) {
+    try {
+      FaultGrammar.parse(command.line());
+    } catch (FaultSyntaxException e) {
+      throw new Problem(
+          StatusCodes.BAD_REQUEST,
+          "the command at %s is invalid: %s"
+              .formatted(Words.clock(command.atNanos()), e.getMessage()));
+    }
+  }
+
+  /** Whether every checkpoint was reached in time and is equal. */
+  private boolean verify(Recording recording, Scenario scenario, CheckpointVerifier verifier) {
+    OptionalLong until =
+        recording.flaw().isEmpty()
+            ? recording.untilNanos()
+            : OptionalLong.of(recording.wholeUntilNanos());
+    RunRequest request = new RunRequest(scenario, recording.seed(), recording.commands(), until);
+    long began = System.nanoTime();
+    Optional<Report> report =
+        runner.runWhile(
+            request,
+            verifier,
+            () -> verifier.divergence().isEmpty() && System.nanoTime() - began < VERIFY_NANOS);
+    report.ifPresent(ended -> verifier.onEnd());
+    return report.isPresent()
+        && verifier.divergence().isEmpty()
+        && !recording.checkpoints().isEmpty();
   }
 
   private static double number(String text) {
@@ -159,7 +223,7 @@ final class HistoryEndpoints {
     }
     return sandboxes
         .look(call.id(), world -> new Lived(world.request(), world.rules()))
-        .thenApplyAsync(HistoryEndpoints::judge, blocking)
+        .thenApplyAsync(this::judge, blocking)
         .thenCompose(
             judged ->
                 switch (format) {
@@ -203,10 +267,10 @@ final class HistoryEndpoints {
   /** What a sandbox has lived through, and by which rules it was watched. */
   private record Lived(RunRequest request, List<RuleGroup> rules) {}
 
-  private static Judged judge(Lived past) {
+  private Judged judge(Lived past) {
     long began = System.nanoTime();
     Monitoring monitoring = new Monitoring(past.request(), past.rules());
-    Report report = new Simulation().run(past.request(), monitoring);
+    Report report = runner.run(past.request(), monitoring);
     return new Judged(
         new FinishedRun(
             report,

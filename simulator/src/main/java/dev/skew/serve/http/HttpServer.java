@@ -2,7 +2,10 @@ package dev.skew.serve.http;
 
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.serve.journal.JournalException;
+import dev.skew.serve.journal.JournalProbe;
 import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sweep.DurableJobs;
 import dev.skew.serve.sweep.Searches;
@@ -36,7 +39,12 @@ public final class HttpServer {
    * @param url by which other servers of a cluster reach this one; empty where there are none
    */
   public HttpServer(
-      ActorSystem<?> system, RunKeeper keeper, String url, HttpSettings settings, String version) {
+      ActorSystem<?> system,
+      RunKeeper keeper,
+      String url,
+      HttpSettings settings,
+      MemoryBudget budget,
+      String version) {
     this.system = system;
     this.settings = settings;
     Sandboxes sandboxes = keeper.sandboxes();
@@ -47,21 +55,18 @@ public final class HttpServer {
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
     Neighbours neighbours = new Neighbours(system, url);
     ScenarioFolder scenarios = new ScenarioFolder(settings.scenarios());
-    Founder founder = new Founder(sandboxes, settings.limits());
+    Founder founder = new Founder(sandboxes, settings.limits(), budget);
+    BudgetedRunner runner = new BudgetedRunner(budget);
     DurableJobs jobs = new DurableJobs(system, journal(system));
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
-    DrillEndpoints drill = new DrillEndpoints(sandboxes, blocking);
+    DrillEndpoints drill = new DrillEndpoints(sandboxes, runner, blocking);
+    CommandRate rate = new CommandRate(settings.limits().commandRate());
     this.endpoints =
         Stream.of(
-                new ServerEndpoints(sandboxes, neighbours, metrics).all(),
+                new ServerEndpoints(sandboxes, neighbours, metrics, probe(system)).all(),
                 new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
-                new SandboxEndpoints(
-                        keeper,
-                        scenarios,
-                        founder,
-                        new CommandRate(settings.limits().commandRate()))
-                    .all(),
+                new SandboxEndpoints(keeper, scenarios, founder, rate).all(),
                 new SweepEndpoints(sweeps, scenarios, founder).all(),
                 new SearchEndpoints(new Searches(system, jobs), scenarios, founder).all(),
                 new DebtEndpoints(sweeps, new DebtFolder(settings.scenarios()), scenarios, founder)
@@ -69,14 +74,14 @@ public final class HttpServer {
                 new TuningEndpoints(sweeps, scenarios, founder).all(),
                 events.all(),
                 new ObservationEndpoints(sandboxes, settings.limits().queryTime(), blocking).all(),
-                new SceneEndpoints(sandboxes, blocking).all(),
+                new SceneEndpoints(sandboxes, runner, blocking).all(),
                 new TimelineEndpoints(sandboxes).all(),
                 new PrometheusEndpoints(sandboxes, settings.limits().queryTime()).all(),
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(sandboxes, system, drill).all(),
-                new HistoryEndpoints(sandboxes, founder, version, blocking).all(),
+                new HistoryEndpoints(sandboxes, founder, runner, version, blocking).all(),
                 new TeamEndpoints(keeper.team(), scenarios).all(),
-                new ForkEndpoints(sandboxes, founder, blocking).all(),
+                new ForkEndpoints(sandboxes, founder, runner, blocking).all(),
                 drill.all())
             .flatMap(List::stream)
             .toList();
@@ -88,6 +93,12 @@ public final class HttpServer {
             settings,
             metrics,
             Materializer.createMaterializer(system));
+  }
+
+  /** Has threads of its own, so that long reports do not delay it. */
+  private static JournalProbe probe(ActorSystem<?> system) {
+    return new JournalProbe(
+        journal(system), system.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
   private static JournalSettings journal(ActorSystem<?> system) {

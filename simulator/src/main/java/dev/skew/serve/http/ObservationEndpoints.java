@@ -25,8 +25,8 @@ import dev.skew.serve.sandbox.Handling;
 import dev.skew.serve.sandbox.Handling.Acknowledgement;
 import dev.skew.serve.sandbox.Handling.Matcher;
 import dev.skew.serve.sandbox.Handling.Silencing;
-import dev.skew.serve.sandbox.SandboxEntity;
 import dev.skew.serve.sandbox.SandboxException;
+import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import dev.skew.world.fault.Quantities;
@@ -162,7 +162,7 @@ final class ObservationEndpoints {
                             sandboxes.<Handling>ask(
                                 call.id(),
                                 replyTo ->
-                                    new SandboxEntity.Acknowledge(
+                                    new SandboxProtocol.Acknowledge(
                                         fingerprint,
                                         new Acknowledgement(nowNanos, named(taking.by())),
                                         replyTo))))
@@ -277,7 +277,7 @@ final class ObservationEndpoints {
                           sandboxes.<Handling>ask(
                               call.id(),
                               replyTo ->
-                                  new SandboxEntity.Silence(
+                                  new SandboxProtocol.Silence(
                                       new Silencing(
                                           UUID.randomUUID().toString(),
                                           matchers,
@@ -308,7 +308,7 @@ final class ObservationEndpoints {
         .thenCompose(
             now ->
                 sandboxes.<Handling>ask(
-                    call.id(), replyTo -> new SandboxEntity.Unsilence(id, now, replyTo)))
+                    call.id(), replyTo -> new SandboxProtocol.Unsilence(id, now, replyTo)))
         .thenApply(ObservationEndpoints::silences);
   }
 

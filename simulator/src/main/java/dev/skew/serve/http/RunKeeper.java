@@ -10,8 +10,8 @@ import dev.skew.rehearse.maturity.PastRun;
 import dev.skew.rehearse.maturity.PastRun.Met;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.serve.sandbox.SandboxEntity;
-import dev.skew.serve.sandbox.SandboxEntity.Description;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import dev.skew.serve.team.Team;
@@ -39,6 +39,7 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
   /** Keeps a sandbox that is over; what fails is tried once more when it is deleted. */
   void keepOver(String id) {
     keep(id)
+        .thenCompose(new FinalScores(sandboxes)::of)
         .whenComplete(
             (kept, failure) -> {
               if (failure != null) {
@@ -50,7 +51,7 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
   /** Keeps what a sandbox leaves behind; the second time nothing is done. */
   CompletionStage<String> keep(String id) {
     return sandboxes
-        .ask(id, SandboxEntity.Describe::new)
+        .ask(id, SandboxProtocol.Describe::new)
         .thenCompose(
             description ->
                 sandboxes.look(
@@ -81,15 +82,7 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
   /** Where nobody was asked to find anything, there is nothing to be earned. */
   private static @Nullable Score score(Description description, World world, Report report) {
     boolean isDrill = description.plan().isDrill() || !description.handling().sayings().isEmpty();
-    return isDrill
-        ? Score.of(
-            world.drill(),
-            report,
-            DrillEndpoints.log(
-                DrillEndpoints.Lived.of(world),
-                description.handling(),
-                description.plan().hintLevels()))
-        : null;
+    return isDrill ? FinalScores.score(description, world, report) : null;
   }
 
   private static boolean isBreaking(FaultEvent event) {

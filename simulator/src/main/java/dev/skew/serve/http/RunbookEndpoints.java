@@ -10,7 +10,7 @@ import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.sandbox.Handling;
-import dev.skew.serve.sandbox.SandboxEntity;
+import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import java.util.List;
@@ -68,7 +68,7 @@ final class RunbookEndpoints {
         .thenCompose(
             tick ->
                 sandboxes.<Handling>ask(
-                    call.id(), replyTo -> new SandboxEntity.TickStep(tick, replyTo)))
+                    call.id(), replyTo -> new SandboxProtocol.TickStep(tick, replyTo)))
         .thenCompose(kept -> runbook(call));
   }
 

@@ -24,7 +24,8 @@ import dev.skew.serve.sandbox.Done;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
-import dev.skew.serve.sandbox.SandboxEntity;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxStatus;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import dev.skew.world.fault.FaultEvent;
@@ -38,7 +39,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -47,6 +50,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Sandboxes: made, ended, moved in time, and broken. */
 final class SandboxEndpoints {
+
+  private static final String SANDBOX = "/api/sandboxes/{id}";
+
+  /** How long a deletion waits for the run to be added to the team's record. */
+  private static final int RECORD_TIMEOUT_SECONDS = 10;
 
   private final Sandboxes sandboxes;
   private final ScenarioFolder scenarios;
@@ -66,10 +74,14 @@ final class SandboxEndpoints {
     return List.of(
         new Endpoint(POST, "/api/sandboxes", Access.SERVER, this::create),
         new Endpoint(GET, "/api/sandboxes", Access.SERVER, this::list),
-        new Endpoint(GET, "/api/sandboxes/{id}", Access.ON_CALL, this::show),
-        new Endpoint(DELETE, "/api/sandboxes/{id}", Access.TRAINER, this::delete),
+        new Endpoint(GET, SANDBOX, Access.ON_CALL, this::show),
+        new Endpoint(DELETE, SANDBOX, Access.TRAINER, this::delete),
         new Endpoint(POST, "/api/sandboxes/{id}/clock", Access.TRAINER, this::clock),
         new Endpoint(POST, "/api/sandboxes/{id}/commands", Access.ON_CALL, this::command));
+  }
+
+  static boolean isDeletion(Endpoint endpoint) {
+    return endpoint.method().equals(DELETE) && endpoint.path().equals(SANDBOX);
   }
 
   /**
@@ -88,15 +100,16 @@ final class SandboxEndpoints {
       @Nullable String rules,
       @Nullable String fault,
       boolean drill,
-      @Nullable Integer hints) {}
+      @Nullable Integer hints,
+      @Nullable Integer model) {}
 
   private CompletionStage<HttpResponse> create(Call call) {
     return call.json(Order.class).thenCompose(this::create);
   }
 
   private CompletionStage<HttpResponse> create(Order order) {
-    ScenarioFolder.Named named = scenarios.resolve(order.scenario());
-    Scenario scenario = founder.read(named.file(), named.text());
+    ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
+    Scenario scenario = founder.read(named);
     long seed = order.seed() == null ? 1 : order.seed();
     return founder.found(
         new Founder.Order(
@@ -106,7 +119,9 @@ final class SandboxEndpoints {
             rules(order.rules()),
             order.fault() == null ? Plan.Omission.NONE : allBut(order.fault(), scenario, seed),
             order.drill(),
-            hintLevels(order.hints())),
+            hintLevels(order.hints()),
+            scenario.model(),
+            Founder.builtInRules(scenario.model())),
         pace(order.speed()),
         Past.NONE);
   }
@@ -180,37 +195,54 @@ final class SandboxEndpoints {
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
-    return sandboxes
-        .list()
+    return sandboxes.list().thenCompose(this::list);
+  }
+
+  private CompletionStage<HttpResponse> list(List<Directory.Entry> entries) {
+    List<CompletableFuture<String>> problems =
+        entries.stream().map(entry -> sandboxes.problem(entry.id()).toCompletableFuture()).toList();
+    return CompletableFuture.allOf(problems.toArray(CompletableFuture<?>[]::new))
         .thenApply(
-            entries ->
+            inspected ->
                 Bodies.json(
                     json -> {
                       json.writeArrayFieldStart("sandboxes");
-                      for (Directory.Entry entry : entries) {
-                        json.writeStartObject();
-                        json.writeStringField("id", entry.id());
-                        if (!entry.isDrill()) {
-                          json.writeStringField("scenario", entry.scenario());
-                        }
-                        json.writeBooleanField("drill", entry.isDrill());
-                        json.writeStringField("created", entry.created().toString());
-                        json.writeEndObject();
+                      for (int i = 0; i < entries.size(); i++) {
+                        entry(json, entries.get(i), problems.get(i).join());
                       }
                       json.writeEndArray();
                     }));
   }
 
+  private static void entry(JsonGenerator json, Directory.Entry entry, String problem)
+      throws IOException {
+    json.writeStartObject();
+    json.writeStringField("id", entry.id());
+    if (!entry.isDrill()) {
+      json.writeStringField("scenario", entry.scenario());
+    }
+    json.writeBooleanField("drill", entry.isDrill());
+    json.writeStringField("created", entry.created().toString());
+    if (!problem.isEmpty()) {
+      json.writeStringField("unreadable", problem);
+    }
+    json.writeEndObject();
+  }
+
   private CompletionStage<HttpResponse> show(Call call) {
     Pace pace = call.sandbox().pace();
     Plan plan = call.sandbox().plan();
+    SandboxStatus status = call.sandbox().status();
     return sandboxes.look(
         call.id(),
         world ->
             Bodies.json(
                 json -> {
                   json.writeStringField("id", call.id());
-                  time(json, world, pace);
+                  time(json, world, status.limit().isPresent() ? pace.paused() : pace);
+                  json.writeNumberField("model", plan.model());
+                  Bodies.optional(json, "limit", status.limit());
+                  Bodies.optional(json, "divergence", status.divergence());
                   json.writeStringField(
                       "date", Instant.EPOCH.plusNanos(world.dateNanos()).toString());
                   if (call.isTrainer()) {
@@ -235,6 +267,8 @@ final class SandboxEndpoints {
   private CompletionStage<HttpResponse> delete(Call call) {
     return keeper
         .keep(call.id())
+        .toCompletableFuture()
+        .orTimeout(RECORD_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .exceptionally(failure -> call.id()) // a sandbox that broke has to go as well
         .thenCompose(sandboxes::delete)
         .thenApply(id -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
@@ -257,15 +291,27 @@ final class SandboxEndpoints {
     return call.json(ClockOrder.class)
         .thenCompose(
             order ->
-                sandboxes
-                    .look(call.id(), world -> change(order, world.nowNanos(), world.endNanos()))
-                    .thenApply(change -> change.apply(call.sandbox().pace())))
+                sandboxes.look(
+                    call.id(), world -> change(order, world.nowNanos(), world.endNanos())))
         .thenCompose(
-            pace ->
-                sandboxes.<Pace>ask(call.id(), replyTo -> new SandboxEntity.SetPace(pace, replyTo)))
-        .thenCompose(
-            pace ->
-                sandboxes.look(call.id(), world -> Bodies.json(json -> time(json, world, pace))));
+            change ->
+                sandboxes.<Pace>ask(
+                    call.id(), replyTo -> new SandboxProtocol.SetPace(change, replyTo)))
+        .thenCompose(pace -> sandboxes.look(call.id(), world -> paceSet(call, world, pace)));
+  }
+
+  private static HttpResponse paceSet(Call call, World world, Pace pace) {
+    Optional<String> limit = call.sandbox().status().limit();
+    if (limit.isPresent() && pace.state() != Pace.State.PAUSED) {
+      throw new Problem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
+    }
+    return Bodies.json(json -> time(json, world, pace));
+  }
+
+  /** Validates the speed now: the sandbox applies the change later, to its pace at that time. */
+  private static UnaryOperator<Pace> toSpeed(double speed) {
+    Pace next = running(speed);
+    return pace -> next;
   }
 
   private static UnaryOperator<Pace> change(ClockOrder order, long nowNanos, long endNanos) {
@@ -273,10 +319,11 @@ final class SandboxEndpoints {
         order.action() == null ? (order.speed() == null ? "" : "speed") : order.action();
     return switch (action) {
       case "pause" -> Pace::paused;
-      case "resume" -> pace -> running(order.speed() == null ? pace.speed() : order.speed());
+      case "resume" ->
+          order.speed() == null ? pace -> Pace.running(pace.speed()) : toSpeed(order.speed());
       case "speed" -> {
         double speed = required(order.speed(), "speed", "a number such as 10");
-        yield speed == 0 ? Pace::paused : pace -> running(speed);
+        yield speed == 0 ? Pace::paused : toSpeed(speed);
       }
       case "step" -> {
         long by = nanos(order.by() == null ? "1s" : order.by());
@@ -337,7 +384,8 @@ final class SandboxEndpoints {
               return sandboxes
                   .<Done>ask(
                       call.id(),
-                      replyTo -> new SandboxEntity.Act(id, line.strip(), call.isTrainer(), replyTo))
+                      replyTo ->
+                          new SandboxProtocol.Act(id, line.strip(), call.isTrainer(), replyTo))
                   .thenApply(done -> answer(id, done));
             });
   }

@@ -13,9 +13,9 @@ import dev.skew.rehearse.scene.SceneNode.Consensus;
 import dev.skew.rehearse.scene.WriteStory;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
@@ -41,13 +41,15 @@ final class SceneEndpoints {
   private static final int MOST_MESSAGES = 50_000;
 
   private final Sandboxes sandboxes;
+  private final BudgetedRunner runner;
   private final Executor blocking;
 
   /**
    * @param blocking for runs that are lived through again
    */
-  SceneEndpoints(Sandboxes sandboxes, Executor blocking) {
+  SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
     this.sandboxes = sandboxes;
+    this.runner = runner;
     this.blocking = blocking;
   }
 
@@ -145,7 +147,7 @@ final class SceneEndpoints {
             now, (request, traffic) -> past(request, traffic, fromNanos, toNanos), blocking);
   }
 
-  private static Traffic past(RunRequest lived, Traffic now, long fromNanos, long toNanos) {
+  private Traffic past(RunRequest lived, Traffic now, long fromNanos, long toNanos) {
     Traffic past =
         new Traffic(now.atNanos(), now.links(), new ArrayList<>(), new ArrayList<>(), now.writes());
     long untilNanos = Math.min(toNanos, lived.untilNanos().orElse(toNanos));
@@ -164,19 +166,18 @@ final class SceneEndpoints {
             past.lost().add(Loss.of(message, atNanos));
           }
         };
-    new Simulation()
-        .run(
-            new RunRequest(
-                lived.scenario(),
-                lived.seed(),
-                lived.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
-                OptionalLong.of(untilNanos)),
-            new RunListener() {
-              @Override
-              public Optional<TraceListener> traceListener() {
-                return Optional.of(listener);
-              }
-            });
+    runner.run(
+        new RunRequest(
+            lived.scenario(),
+            lived.seed(),
+            lived.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
+            OptionalLong.of(untilNanos)),
+        new RunListener() {
+          @Override
+          public Optional<TraceListener> traceListener() {
+            return Optional.of(listener);
+          }
+        });
     return past;
   }
 

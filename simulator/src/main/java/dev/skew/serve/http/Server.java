@@ -11,6 +11,7 @@ import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.Firing;
+import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Shelf;
 import dev.skew.serve.sandbox.Worlds;
@@ -42,8 +43,11 @@ public final class Server {
 
   private final ActorSystem<Void> system;
   private final InetSocketAddress address;
+  private final CompletionStage<Done> terminated;
 
-  private Server(ActorSystem<Void> system, InetSocketAddress address) {
+  private Server(
+      ActorSystem<Void> system, InetSocketAddress address, CompletionStage<Done> terminated) {
+    this.terminated = terminated;
     this.system = system;
     this.address = address;
   }
@@ -64,14 +68,15 @@ public final class Server {
     Optional<ClusterSettings> cluster = ClusterSettings.from(config);
     String url = cluster.map(ClusterSettings::url).orElse("");
     JournalSettings journal = JournalSettings.from(config);
-    JournalSchema.prepare(journal);
-    Closeable claim = journal.claim();
+    MemoryBudget budget = MemoryBudget.of(config.getConfig("skew.limits"));
+    Closeable claim = claimAndMigrate(journal);
     CompletableFuture<RunKeeper> built = new CompletableFuture<>();
     ActorSystem<Void> system =
         system(
             Behaviors.setup(
                 context -> {
-                  Worlds worlds = worlds(settings, runbooks, id -> built.join().keepOver(id));
+                  Worlds worlds =
+                      worlds(settings, runbooks, budget, id -> built.join().keepOver(id));
                   Team team = team(context, cluster.isPresent());
                   built.complete(
                       new RunKeeper(
@@ -86,16 +91,30 @@ public final class Server {
                 .orElse(ConfigFactory.empty())
                 .withFallback(journal.pekkoConfig())
                 .withFallback(config));
-    system.getWhenTerminated().thenRun(() -> release(claim));
+    CompletionStage<Done> terminated =
+        system.getWhenTerminated().whenComplete((done, failure) -> release(claim));
     return built
-        .thenCompose(keeper -> new HttpServer(system, keeper, url, settings, version).start())
-        .thenApply(binding -> new Server(system, binding.localAddress()))
+        .thenCompose(
+            keeper -> new HttpServer(system, keeper, url, settings, budget, version).start())
+        .thenApply(binding -> new Server(system, binding.localAddress(), terminated))
         .whenComplete(
             (server, failure) -> {
               if (failure != null) {
                 system.terminate();
               }
             });
+  }
+
+  /** A journal file is not migrated while another server uses it. */
+  private static Closeable claimAndMigrate(JournalSettings journal) throws JournalException {
+    Closeable claim = journal.claim();
+    try {
+      JournalSchema.prepare(journal);
+      return claim;
+    } catch (JournalException e) {
+      release(claim);
+      throw e;
+    }
   }
 
   private static void release(Closeable claim) {
@@ -107,13 +126,13 @@ public final class Server {
   }
 
   private static Worlds worlds(
-      HttpSettings settings, List<Runbook> runbooks, Consumer<String> onOver) {
+      HttpSettings settings, List<Runbook> runbooks, MemoryBudget budget, Consumer<String> onOver) {
     Clock clock = Clock.systemUTC();
     Consumer<Firing> pager =
         settings.alertmanager().isEmpty()
             ? firing -> {}
             : new AlertmanagerPush(URI.create(settings.alertmanager()), clock);
-    return new Worlds(clock, runbooks, pager, onOver);
+    return new Worlds(clock, runbooks, pager, onOver, budget);
   }
 
   /** One for all servers of a cluster. */
@@ -153,7 +172,7 @@ public final class Server {
 
   /** Completes when the server has stopped, whoever stopped it. */
   public CompletionStage<Done> whenTerminated() {
-    return system.getWhenTerminated();
+    return terminated;
   }
 
   /** Why it stopped of its own accord, and what can be done; empty where somebody wanted it. */

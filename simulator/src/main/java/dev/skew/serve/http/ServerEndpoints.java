@@ -5,7 +5,9 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.journal.JournalProbe;
 import dev.skew.serve.sandbox.Sandboxes;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,8 +22,11 @@ final class ServerEndpoints {
   private final Sandboxes sandboxes;
   private final Neighbours neighbours;
   private final ServerMetrics metrics;
+  private final JournalProbe journal;
 
-  ServerEndpoints(Sandboxes sandboxes, Neighbours neighbours, ServerMetrics metrics) {
+  ServerEndpoints(
+      Sandboxes sandboxes, Neighbours neighbours, ServerMetrics metrics, JournalProbe journal) {
+    this.journal = journal;
     this.sandboxes = sandboxes;
     this.neighbours = neighbours;
     this.metrics = metrics;
@@ -36,14 +41,20 @@ final class ServerEndpoints {
         new Endpoint(GET, "/docs", Access.ANYBODY, call -> html(DocsPage.of(OpenApi.get()))));
   }
 
-  /** Whoever cannot read the journal cannot work. */
+  /** Ready means that the journal accepts writes and the list of sandboxes is available. */
   private CompletionStage<HttpResponse> ready(Call call) {
     if (!neighbours.isMember()) {
       throw new Problem(
           StatusCodes.SERVICE_UNAVAILABLE, "this server does not belong to its cluster just now");
     }
-    return sandboxes
-        .list()
+    return journal
+        .isWritable()
+        .thenCompose(
+            isWritable ->
+                isWritable
+                    ? sandboxes.list()
+                    : CompletableFuture.failedFuture(
+                        new IOException("the journal is not writable")))
         .thenCompose(listed -> text("ready\n"))
         .exceptionally(
             failure ->

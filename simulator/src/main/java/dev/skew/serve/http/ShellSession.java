@@ -7,7 +7,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.serve.sandbox.Done;
 import dev.skew.serve.sandbox.Handling;
-import dev.skew.serve.sandbox.SandboxEntity;
+import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import java.time.Duration;
@@ -74,7 +74,7 @@ record ShellSession(
           .thenCompose(
               given ->
                   sandboxes.<Handling>ask(
-                      sandbox, replyTo -> new SandboxEntity.TickStep(given, replyTo)))
+                      sandbox, replyTo -> new SandboxProtocol.TickStep(given, replyTo)))
           .thenCompose(kept -> go(world -> tick.then().get()));
     }
     return CompletableFuture.completedFuture(((Turn.Done) turn).answer());
@@ -93,7 +93,7 @@ record ShellSession(
         .<Done>ask(
             sandbox,
             replyTo ->
-                new SandboxEntity.Act(
+                new SandboxProtocol.Act(
                     UUID.randomUUID().toString(),
                     act.line(),
                     act.isInjection() && role == Role.TRAINER,

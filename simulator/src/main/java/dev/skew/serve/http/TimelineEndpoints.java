@@ -13,7 +13,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.EventFeed.Entry;
-import dev.skew.serve.sandbox.SandboxEntity.Description;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Saying;
 import dev.skew.world.topology.NodeId;

@@ -35,12 +35,21 @@ final class FileJournal extends JournalSettings {
   public Connection connect() throws SQLException {
     // Without a folder the driver says why it cannot write there.
     folder.toFile().mkdirs();
-    return new JDBC().connect(url(), driverProperties());
+    // The first connection switches the file to WAL mode, which ignores busy_timeout.
+    synchronized (FileJournal.class) {
+      return new JDBC().connect(url(), driverProperties());
+    }
   }
 
   /** SQLite would let both write, and each would have its own idea of every sandbox. */
   @Override
   public Closeable claim() throws JournalException {
+    // Creates the directory, and explains why it cannot be used.
+    try {
+      connect().close();
+    } catch (SQLException e) {
+      throw explain(e);
+    }
     try {
       FileChannel channel =
           FileChannel.open(

@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.scenario.Model;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,6 +14,8 @@ import java.util.List;
  * @param isDrill whether somebody without a token is on call, not the trainer
  * @param hintLevels how far hints about a fault go in a drill; see {@code DrillLog}
  * @param created by the machine's clock
+ * @param model the number of its simulation model
+ * @param builtInRules the built-in rule files at its creation; empty if it has rules of its own
  */
 public record Plan(
     String scenarioFile,
@@ -23,8 +26,19 @@ public record Plan(
     boolean isDrill,
     int hintLevels,
     Keys keys,
-    Instant created)
+    Instant created,
+    int model,
+    List<RuleText> builtInRules)
     implements Sent {
+
+  /** The first release stored neither a model nor the built-in rules. */
+  public Plan {
+    model = model == 0 ? Model.UNVERSIONED.number() : model;
+    builtInRules = builtInRules == null ? List.of() : List.copyOf(builtInRules);
+  }
+
+  /** A rule file. Its name appears in the Prometheus API. */
+  public record RuleText(String file, String text) {}
 
   /** Hashes of the two tokens; see {@link Token}. */
   public record Keys(String trainer, String onCall) {}

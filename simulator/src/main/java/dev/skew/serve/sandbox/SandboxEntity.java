@@ -1,15 +1,33 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.rehearse.runbook.Tick;
-import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.sandbox.SandboxException.Kind;
+import dev.skew.serve.sandbox.SandboxProtocol.Acknowledge;
+import dev.skew.serve.sandbox.SandboxProtocol.Act;
+import dev.skew.serve.sandbox.SandboxProtocol.Command;
+import dev.skew.serve.sandbox.SandboxProtocol.Create;
+import dev.skew.serve.sandbox.SandboxProtocol.Delete;
+import dev.skew.serve.sandbox.SandboxProtocol.Describe;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
+import dev.skew.serve.sandbox.SandboxProtocol.Failed;
+import dev.skew.serve.sandbox.SandboxProtocol.Finish;
+import dev.skew.serve.sandbox.SandboxProtocol.Held;
+import dev.skew.serve.sandbox.SandboxProtocol.Idle;
+import dev.skew.serve.sandbox.SandboxProtocol.Inspect;
+import dev.skew.serve.sandbox.SandboxProtocol.Limited;
+import dev.skew.serve.sandbox.SandboxProtocol.Look;
+import dev.skew.serve.sandbox.SandboxProtocol.Marked;
+import dev.skew.serve.sandbox.SandboxProtocol.Move;
+import dev.skew.serve.sandbox.SandboxProtocol.Say;
+import dev.skew.serve.sandbox.SandboxProtocol.SetPace;
+import dev.skew.serve.sandbox.SandboxProtocol.Silence;
+import dev.skew.serve.sandbox.SandboxProtocol.Strayed;
+import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
+import dev.skew.serve.sandbox.SandboxProtocol.Unsilence;
+import dev.skew.serve.sandbox.SandboxProtocol.Where;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Function;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -17,9 +35,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.persistence.typed.EventAdapter;
 import org.apache.pekko.persistence.typed.JournalPersistFailed;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
@@ -38,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * send it again under the same id.
  */
 public final class SandboxEntity
-    extends EventSourcedBehavior<SandboxEntity.Command, SandboxEvent, SandboxState> {
+    extends EventSourcedBehavior<SandboxProtocol.Command, SandboxEvent, SandboxState> {
 
   private static final int EVENTS_PER_SNAPSHOT = 200;
 
@@ -48,106 +68,13 @@ public final class SandboxEntity
   /** Sandboxes that are spread over a cluster. */
   public static final EntityTypeKey<Command> KEY = EntityTypeKey.create(Command.class, "sandbox");
 
-  /** What a sandbox can be asked. */
-  public sealed interface Command {
-
-    /** Who waits for an answer; null where the sandbox tells itself something. */
-    default @Nullable ActorRef<? extends StatusReply<?>> replyTo() {
-      return null;
-    }
-  }
-
-  /** What can be asked from any server; everything else only where the sandbox runs. */
-  public sealed interface FromAfar extends Command, Sent {}
-
-  /** Begin; refused where there is one already. */
-  public record Create(Plan plan, Pace pace, Past past, ActorRef<StatusReply<Plan>> replyTo)
-      implements FromAfar {}
-
-  /** Say by which URL the server is reached that runs the sandbox; empty where it is alone. */
-  public record Where(ActorRef<StatusReply<String>> replyTo) implements FromAfar {}
-
-  /** Something that was asked where the sandbox does not run any more. */
-  record Strayed(ActorRef<StatusReply<Object>> replyTo) implements Command {}
-
-  /** Stop here, and go on at another server. */
-  public enum Move implements Command {
-    MOVE
-  }
-
-  /**
-   * Do what an operator or a trainer typed.
-   *
-   * @param id unique in the sandbox: the second time nothing is done, and the answer is the same
-   * @param byTrainer whether what it breaks is for people on call to find
-   */
-  public record Act(String id, String line, boolean byTrainer, ActorRef<StatusReply<Done>> replyTo)
-      implements Command {}
-
-  /** Go at another pace from now on. */
-  public record SetPace(Pace pace, ActorRef<StatusReply<Pace>> replyTo) implements Command {}
-
-  /** Look at the world between two of its moments, without a change to it. */
-  public record Look<T>(Function<World, T> question, ActorRef<StatusReply<T>> replyTo)
-      implements Command {
-
-    WorldActor.Command forWorld() {
-      return new WorldActor.Look<>(question, replyTo);
-    }
-
-    void refuse(SandboxException reason) {
-      replyTo.tell(StatusReply.error(reason));
-    }
-  }
-
-  /** Say what the sandbox is made from. */
-  public record Describe(ActorRef<StatusReply<Description>> replyTo) implements Command {}
-
-  /**
-   * What is known of a sandbox without a look at its world.
-   *
-   * @param acts what people on call did, in the order of time
-   */
-  public record Description(Plan plan, Pace pace, Handling handling, List<TimedCommand> acts) {}
-
-  /** Let nobody hear of some alerts for a while. */
-  public record Silence(Handling.Silencing silence, ActorRef<StatusReply<Handling>> replyTo)
-      implements Command {}
-
-  /** End a silence before its time. */
-  public record Unsilence(String id, long atNanos, ActorRef<StatusReply<Handling>> replyTo)
-      implements Command {}
-
-  /** Say who works on an alert; the first to say so does. */
-  public record Acknowledge(
-      String fingerprint,
-      Handling.Acknowledgement acknowledgement,
-      ActorRef<StatusReply<Handling>> replyTo)
-      implements Command {}
-
-  /** Keep what somebody on call says in a drill. */
-  public record Say(Saying saying, ActorRef<StatusReply<Handling>> replyTo) implements Command {}
-
-  /** Tick a step of a runbook by hand. */
-  public record TickStep(Tick tick, ActorRef<StatusReply<Handling>> replyTo) implements Command {}
-
-  /** End it, and forget all of it. */
-  public record Delete(ActorRef<StatusReply<String>> replyTo) implements Command {}
-
-  private record Held(Act act, WorldActor.Held where) implements Command {}
-
-  private record Marked(long atNanos) implements Command {}
-
-  private enum Idle implements Command {
-    IDLE
-  }
-
   private final ActorContext<Command> context;
   private final String id;
   private final Worlds worlds;
   private final String server;
   private @Nullable ActorRef<WorldActor.Command> world;
-  private @Nullable String failure;
+  private final SandboxStatus status = new SandboxStatus();
+  private @Nullable SandboxException failure;
   private ActorRef<? extends StatusReply<?>> storingFor;
 
   /** The behavior of the sandbox with this id, on a server that is alone. */
@@ -192,36 +119,54 @@ public final class SandboxEntity
   }
 
   @Override
+  public EventAdapter<SandboxEvent, ?> eventAdapter() {
+    return new JournalAdapters.Events();
+  }
+
+  @Override
+  public SnapshotAdapter<SandboxState> snapshotAdapter() {
+    return new JournalAdapters.Snapshots();
+  }
+
+  @Override
   public SignalHandler<SandboxState> signalHandler() {
     return newSignalHandlerBuilder()
-        .onSignal(
-            RecoveryCompleted.instance(),
-            state -> {
-              if (state.plan() != null) {
-                live(state);
-              }
-            })
-        .onSignal(ChildFailed.class, (state, failed) -> onWorldFailed(failed))
+        .onSignal(RecoveryCompleted.instance(), this::onRecovered)
         .onSignal(JournalPersistFailed.class, (state, failed) -> onNotStored())
         .build();
   }
 
-  private void live(SandboxState state) {
-    context.setReceiveTimeout(REST, Idle.IDLE);
-    ActorRef<Long> marks = context.messageAdapter(Long.class, Marked::new);
-    ActorRef<WorldActor.Command> started =
-        context.spawn(
-            worlds.behavior(id, state, marks),
-            "world",
-            DispatcherSelector.fromConfig(Worlds.DISPATCHER));
-    context.watch(started);
-    world = started;
+  /** A paused or finished sandbox is loaded on first use. */
+  private void onRecovered(SandboxState state) {
+    world = null; // a restart after a journal failure has stopped it
+    failure = worlds.problem(state).orElse(null);
+    loadIfAdvancing(state);
   }
 
-  private void onWorldFailed(ChildFailed failed) {
-    context.getLog().error("sandbox {} broke", id, failed.cause());
-    failure = "the sandbox broke by a mistake in the program: " + failed.cause().getMessage();
-    world = null;
+  private void loadIfAdvancing(SandboxState state) {
+    if (state.advances()) {
+      load(state);
+    }
+  }
+
+  /** The world, started if necessary; null if there can be none. */
+  private @Nullable ActorRef<WorldActor.Command> load(SandboxState state) {
+    if (world == null && failure == null && state.plan() != null) {
+      context.setReceiveTimeout(REST, Idle.IDLE);
+      world =
+          context.spawnAnonymous(
+              worlds.behavior(id, state, context.getSelf(), status),
+              DispatcherSelector.fromConfig(Worlds.DISPATCHER));
+    }
+    return world;
+  }
+
+  /** The world first replies to the requests in its mailbox. */
+  private void unload() {
+    if (world != null) {
+      world.tell(WorldActor.Stop.STOP);
+      world = null;
+    }
   }
 
   @Override
@@ -255,10 +200,11 @@ public final class SandboxEntity
                     state,
                     new SandboxEvent.Acknowledged(command.fingerprint(), command.acknowledgement()),
                     command.replyTo()))
-        .onCommand(
-            Say.class,
-            (state, command) ->
-                handle(state, new SandboxEvent.Said(command.saying()), command.replyTo()))
+        .onCommand(Say.class, this::onSay)
+        .onCommand(Finish.class, this::onFinish)
+        .onCommand(Inspect.class, this::onInspect)
+        .onCommand(Limited.class, this::onLimited)
+        .onCommand(Failed.class, this::onFailed)
         .onCommand(TickStep.class, this::onTickStep)
         .onCommand(Delete.class, this::onDelete)
         .onCommand(Marked.class, this::onMarked)
@@ -267,7 +213,7 @@ public final class SandboxEntity
   }
 
   private Effect<SandboxEvent, SandboxState> onCreate(SandboxState state, Create command) {
-    if (state.plan() != null) {
+    if (state.exists()) {
       return refuse(command.replyTo(), Kind.CONFLICT, "there is a sandbox " + id + " already");
     }
     return store(
@@ -275,17 +221,26 @@ public final class SandboxEntity
             command.replyTo())
         .thenRun(
             (SandboxState created) -> {
-              live(created);
+              loadIfAdvancing(created);
               command.replyTo().tell(StatusReply.success(command.plan()));
             });
   }
 
   private Effect<SandboxEvent, SandboxState> onWhere(SandboxState state, Where command) {
-    if (state.plan() == null) {
-      command.replyTo().tell(StatusReply.error(whyNot()));
-      return Effect().stop();
+    return replyIfExists(state, command.replyTo(), server);
+  }
+
+  private Effect<SandboxEvent, SandboxState> onInspect(SandboxState state, Inspect command) {
+    return replyIfExists(
+        state, command.replyTo(), failure == null ? "" : String.valueOf(failure.getMessage()));
+  }
+
+  private Effect<SandboxEvent, SandboxState> replyIfExists(
+      SandboxState state, ActorRef<StatusReply<String>> replyTo, String reply) {
+    if (!state.exists()) {
+      return refuse(replyTo);
     }
-    command.replyTo().tell(StatusReply.success(server));
+    replyTo.tell(StatusReply.success(reply));
     return Effect().none();
   }
 
@@ -310,7 +265,7 @@ public final class SandboxEntity
   }
 
   private Effect<SandboxEvent, SandboxState> onAct(SandboxState state, Act command) {
-    ActorRef<WorldActor.Command> running = world;
+    ActorRef<WorldActor.Command> running = load(state);
     if (running == null) {
       return refuse(command.replyTo());
     }
@@ -318,9 +273,7 @@ public final class SandboxEntity
     if (known >= 0) {
       return answerAgain(state, known, command, running);
     }
-    running.tell(
-        new WorldActor.Hold(
-            context.messageAdapter(WorldActor.Held.class, held -> new Held(command, held))));
+    running.tell(new WorldActor.Hold(command));
     return Effect().none();
   }
 
@@ -338,15 +291,10 @@ public final class SandboxEntity
   }
 
   private Effect<SandboxEvent, SandboxState> onHeld(SandboxState state, Held held) {
-    ActorRef<WorldActor.Command> running = world;
+    ActorRef<WorldActor.Command> running = held.world();
     Act act = held.act();
-    if (running == null) {
-      return refuse(act.replyTo());
-    }
-    if (held.where().isOver()) {
-      running.tell(WorldActor.Release.RELEASE);
-      return refuse(
-          act.replyTo(), Kind.CONFLICT, "the run is over; fork it to try what else could be done");
+    if (!running.equals(world)) { // it was unloaded in the meantime
+      return onAct(state, act);
     }
     int known = state.numberOf(act.id());
     if (known >= 0) { // it was sent twice at once
@@ -354,66 +302,102 @@ public final class SandboxEntity
       return answerAgain(state, known, act, running);
     }
     return store(
-            new SandboxEvent.CommandGiven(
-                act.id(), held.where().atNanos(), act.line(), act.byTrainer()),
+            new SandboxEvent.CommandGiven(act.id(), held.atNanos(), act.line(), act.byTrainer()),
             act.replyTo())
         .thenRun(
             () -> running.tell(new WorldActor.Perform(act.line(), act.byTrainer(), act.replyTo())));
   }
 
   private Effect<SandboxEvent, SandboxState> onSetPace(SandboxState state, SetPace command) {
-    ActorRef<WorldActor.Command> running = world;
+    ActorRef<WorldActor.Command> running = load(state);
     if (running == null) {
       return refuse(command.replyTo());
     }
-    return store(new SandboxEvent.PaceSet(command.pace()), command.replyTo())
+    Pace pace = command.change().apply(state.pace());
+    return store(new SandboxEvent.PaceSet(pace), command.replyTo())
         .thenRun(
             () -> {
-              running.tell(new WorldActor.SetPace(command.pace()));
-              command.replyTo().tell(StatusReply.success(command.pace()));
+              running.tell(new WorldActor.SetPace(pace));
+              command.replyTo().tell(StatusReply.success(pace));
             });
   }
 
   private Effect<SandboxEvent, SandboxState> onLook(SandboxState state, Look<?> command) {
-    if (world == null) {
-      command.refuse(whyNot());
-      return state.plan() == null ? leaveSoon() : Effect().none();
+    ActorRef<WorldActor.Command> running = load(state);
+    if (running == null) {
+      return refuse(command.replyTo());
     }
-    world.tell(command.forWorld());
+    running.tell(command.forWorld());
     return Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> onDescribe(SandboxState state, Describe command) {
     Plan plan = state.plan();
     if (plan == null) {
-      command.replyTo().tell(StatusReply.error(whyNot()));
-      return leaveSoon();
+      return refuse(command.replyTo());
     }
     command
         .replyTo()
         .tell(
             StatusReply.success(
-                new Description(plan, state.pace(), state.handling(), state.acts())));
+                new Description(
+                    plan,
+                    state.pace(),
+                    state.handling(),
+                    state.acts(),
+                    state.checkpoints(),
+                    state.score(),
+                    status)));
     return Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> handle(
       SandboxState state, SandboxEvent event, ActorRef<StatusReply<Handling>> replyTo) {
-    if (state.plan() == null) {
+    if (state.plan() == null || failure != null) {
       return refuse(replyTo);
     }
     return store(event, replyTo)
         .thenRun((SandboxState now) -> replyTo.tell(StatusReply.success(now.handling())));
   }
 
+  private Effect<SandboxEvent, SandboxState> onSay(SandboxState state, Say command) {
+    if (state.score() != null) {
+      return refuse(command.replyTo(), Kind.CONFLICT, "the drill is over and its score is final");
+    }
+    // Concurrent callers read the clock in one order and can arrive here in another.
+    Saying said = command.saying();
+    long atNanos =
+        state.handling().sayings().stream()
+            .mapToLong(Saying::atNanos)
+            .reduce(said.atNanos(), Math::max);
+    return handle(
+        state,
+        new SandboxEvent.Said(new Saying(said.who(), atNanos, said.claim())),
+        command.replyTo());
+  }
+
+  private Effect<SandboxEvent, SandboxState> onFinish(SandboxState state, Finish command) {
+    String stored = state.score();
+    if (stored != null) {
+      return replyIfExists(state, command.replyTo(), stored);
+    }
+    if (state.plan() == null) {
+      return refuse(command.replyTo());
+    }
+    if (command.sayings() != state.handling().sayings().size()) {
+      return refuse(command.replyTo(), Kind.CONFLICT, "a claim arrived during scoring");
+    }
+    return store(new SandboxEvent.Finished(command.score()), command.replyTo())
+        .thenRun(() -> command.replyTo().tell(StatusReply.success(command.score())));
+  }
+
   /** The answer comes when the shells know of it too. */
   private Effect<SandboxEvent, SandboxState> onTickStep(SandboxState state, TickStep command) {
-    ActorRef<WorldActor.Command> running = world;
+    ActorRef<WorldActor.Command> running = load(state);
     if (running == null) {
       return refuse(command.replyTo());
     }
-    return Effect()
-        .persist(new SandboxEvent.Ticked(command.tick()))
+    return store(new SandboxEvent.Ticked(command.tick()), command.replyTo())
         .thenRun(
             (SandboxState now) ->
                 running.tell(
@@ -426,32 +410,46 @@ public final class SandboxEntity
   }
 
   private Effect<SandboxEvent, SandboxState> onDelete(SandboxState state, Delete command) {
-    if (state.plan() == null) {
+    if (!state.exists()) {
       return refuse(command.replyTo());
     }
     return store(new SandboxEvent.Deleted(), command.replyTo())
         .thenRun(
             () -> {
-              if (world != null) {
-                context.unwatch(world);
-                context.stop(world);
-                world = null;
-              }
+              unload();
+              failure = null;
               command.replyTo().tell(StatusReply.success(id));
               leaveSoon();
             });
   }
 
   /** Nobody keeps actors by asking for what there is not; who asks just now gets an answer yet. */
-  private Effect<SandboxEvent, SandboxState> leaveSoon() {
+  private void leaveSoon() {
     context.setReceiveTimeout(Duration.ofSeconds(1), Idle.IDLE);
-    return Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> onMarked(SandboxState state, Marked marked) {
-    return state.plan() == null || marked.atNanos() <= state.reachedNanos()
-        ? Effect().none()
-        : store(new SandboxEvent.Reached(marked.atNanos()), context.getSystem().ignoreRef());
+    SandboxEvent reached =
+        new SandboxEvent.Reached(
+            Math.max(marked.atNanos(), state.reachedNanos()), marked.checkpoint());
+    return marked.world().equals(world) && !state.with(reached).equals(state)
+        ? store(reached, context.getSystem().ignoreRef())
+        : Effect().none();
+  }
+
+  /** The pause is stored, so that a restart does not run into the limit again. */
+  private Effect<SandboxEvent, SandboxState> onLimited(SandboxState state, Limited limited) {
+    return limited.world().equals(world) && state.pace().state() != Pace.State.PAUSED
+        ? onSetPace(state, new SetPace(Pace::paused, context.getSystem().ignoreRef()))
+        : Effect().none();
+  }
+
+  private Effect<SandboxEvent, SandboxState> onFailed(SandboxState state, Failed failed) {
+    if (failed.world().equals(world)) {
+      unload();
+      failure = failed.reason().kind() == Kind.UNAVAILABLE ? null : failed.reason();
+    }
+    return Effect().none();
   }
 
   /** Whoever waits for it hears when that fails. */
@@ -469,13 +467,23 @@ public final class SandboxEntity
             + " a command under the same id");
   }
 
-  /** A run that moves on says so every few seconds, and is never idle. */
+  /** Only the world is unloaded: stopping the entity would lose the requests in its mailbox. */
   private Effect<SandboxEvent, SandboxState> onIdle(SandboxState state, Idle idle) {
-    return Effect().stop();
+    if (!state.exists()) {
+      return Effect().stop();
+    }
+    if (!state.advances()) {
+      unload();
+    }
+    return Effect().none();
   }
 
   private Effect<SandboxEvent, SandboxState> refuse(ActorRef<? extends StatusReply<?>> replyTo) {
-    return refuse(replyTo, whyNot());
+    if (failure != null) {
+      return refuse(replyTo, failure);
+    }
+    leaveSoon();
+    return refuse(replyTo, Kind.UNKNOWN, "there is no sandbox " + id);
   }
 
   private Effect<SandboxEvent, SandboxState> refuse(
@@ -483,17 +491,9 @@ public final class SandboxEntity
     return refuse(replyTo, new SandboxException(kind, reason));
   }
 
-  /** An error is an answer of any type. */
-  @SuppressWarnings("unchecked")
   private Effect<SandboxEvent, SandboxState> refuse(
       ActorRef<? extends StatusReply<?>> replyTo, SandboxException reason) {
-    ((ActorRef<StatusReply<Object>>) replyTo).tell(StatusReply.error(reason));
+    reason.sendTo(replyTo);
     return Effect().none();
-  }
-
-  private SandboxException whyNot() {
-    return failure == null
-        ? new SandboxException(Kind.UNKNOWN, "there is no sandbox " + id)
-        : new SandboxException(Kind.BROKEN, failure);
   }
 }

@@ -1,8 +1,10 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.rehearse.runbook.Tick;
+import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.journal.Stored;
+import org.jspecify.annotations.Nullable;
 
 /** What the journal of a sandbox holds: everything that decides its history, and how it is run. */
 sealed interface SandboxEvent extends Stored {
@@ -31,7 +33,13 @@ sealed interface SandboxEvent extends Stored {
   record PaceSet(Pace pace) implements SandboxEvent {}
 
   /** The run had come so far. */
-  record Reached(long atNanos) implements SandboxEvent {}
+  record Reached(long atNanos, @Nullable Checkpoint checkpoint) implements SandboxEvent {}
+
+  /** The run ended with this score, in the JSON of the HTTP API. */
+  record Finished(String score) implements SandboxEvent {}
+
+  /** Stands for an entry that could not be decoded. It is never stored. */
+  record Unreadable(String reason) implements SandboxEvent {}
 
   record Silenced(Handling.Silencing silence) implements SandboxEvent {}
 

@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.journal.Stored;
 import java.util.ArrayList;
@@ -13,18 +14,42 @@ import org.jspecify.annotations.Nullable;
  * @param plan null before it is created and after it was deleted
  * @param commands in the order of time; those of a recording may be still to come
  * @param reachedNanos how far the run had come
+ * @param checkpoints with which a recovery is compared
+ * @param score the final score as JSON; null until the run has ended
+ * @param damage why the journal could not be read; null if it could
  */
 record SandboxState(
-    @Nullable Plan plan, Pace pace, List<Given> commands, long reachedNanos, Handling handling)
+    @Nullable Plan plan,
+    Pace pace,
+    List<Given> commands,
+    long reachedNanos,
+    Handling handling,
+    List<Checkpoint> checkpoints,
+    @Nullable String score,
+    @Nullable String damage)
     implements Stored {
 
   static final SandboxState NONE =
-      new SandboxState(null, Pace.running(1), List.of(), 0, Handling.NONE);
+      new SandboxState(null, Pace.running(1), List.of(), 0, Handling.NONE, List.of(), null, null);
 
   private static final String PAST = "past-";
 
   /** A command, the name by which whoever gave it knows it again, and who that was. */
   record Given(String id, TimedCommand command, boolean byTrainer) {}
+
+  /** Snapshots of the first release have no checkpoints. */
+  SandboxState {
+    checkpoints = checkpoints == null ? List.of() : checkpoints;
+  }
+
+  boolean exists() {
+    return plan != null || damage != null;
+  }
+
+  /** Whether virtual time passes without any request. */
+  boolean advances() {
+    return plan != null && score == null && pace.stateAt(reachedNanos) != Pace.State.PAUSED;
+  }
 
   SandboxState with(SandboxEvent event) {
     if (event instanceof SandboxEvent.Created created) {
@@ -36,18 +61,49 @@ record SandboxState(
               .mapToObj(number -> new Given(PAST + number, past.get(number), false))
               .toList(),
           created.past().reachedNanos(),
-          Handling.NONE);
+          Handling.NONE,
+          created.past().checkpoints(),
+          null,
+          null);
     }
     if (event instanceof SandboxEvent.CommandGiven given) {
       return new SandboxState(
-          plan, pace, and(given), Math.max(reachedNanos, given.atNanos()), handling);
+          plan,
+          pace,
+          and(given),
+          Math.max(reachedNanos, given.atNanos()),
+          handling,
+          Checkpoints.until(checkpoints, given.atNanos()),
+          score,
+          damage);
     }
     if (event instanceof SandboxEvent.PaceSet set) {
-      return new SandboxState(plan, set.pace(), commands, reachedNanos, handling);
+      return new SandboxState(
+          plan, set.pace(), commands, reachedNanos, handling, checkpoints, score, damage);
     }
     if (event instanceof SandboxEvent.Reached reached) {
-      return new SandboxState(plan, pace, commands, reached.atNanos(), handling);
+      return new SandboxState(
+          plan,
+          pace,
+          commands,
+          reached.atNanos(),
+          handling,
+          Checkpoints.with(checkpoints, reached.checkpoint()),
+          score,
+          damage);
     }
+    if (event instanceof SandboxEvent.Finished finished) {
+      return new SandboxState(
+          plan, pace, commands, reachedNanos, handling, checkpoints, finished.score(), damage);
+    }
+    if (event instanceof SandboxEvent.Unreadable entry) {
+      return new SandboxState(
+          plan, pace, commands, reachedNanos, handling, checkpoints, score, entry.reason());
+    }
+    return event instanceof SandboxEvent.Deleted ? NONE : withHandling(event);
+  }
+
+  private SandboxState withHandling(SandboxEvent event) {
     if (event instanceof SandboxEvent.Silenced silenced) {
       return with(handling.with(silenced.silence()));
     }
@@ -63,7 +119,7 @@ record SandboxState(
     if (event instanceof SandboxEvent.Ticked ticked) {
       return with(handling.with(ticked.tick()));
     }
-    return NONE;
+    throw new IllegalArgumentException("unhandled event " + event);
   }
 
   /** The place of a command among all; -1 for one that was never given. */
@@ -91,7 +147,8 @@ record SandboxState(
   }
 
   private SandboxState with(Handling newHandling) {
-    return new SandboxState(plan, pace, commands, reachedNanos, newHandling);
+    return new SandboxState(
+        plan, pace, commands, reachedNanos, newHandling, checkpoints, score, damage);
   }
 
   /** It comes after all that were given until then, and before those that are still to come. */

@@ -1,8 +1,9 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.serve.sandbox.SandboxEntity.Command;
+import dev.skew.serve.sandbox.SandboxProtocol.Command;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,23 +62,40 @@ public final class Sandboxes {
         .thenCompose(
             entered ->
                 this.<Plan>ask(
-                    entered.id(), replyTo -> new SandboxEntity.Create(plan, pace, past, replyTo)))
+                    entered.id(), replyTo -> new SandboxProtocol.Create(plan, pace, past, replyTo)))
         .thenApply(created -> entry.id());
   }
 
   /** Has every sandbox go on that was going when its server ended, however it ended. */
   public void wake() {
-    list().thenAccept(entries -> entries.forEach(entry -> where(entry.id())));
+    list().thenAccept(entries -> entries.forEach(this::wake));
+  }
+
+  /** A crash between the two writes of a creation or deletion leaves an entry without a sandbox. */
+  private void wake(Directory.Entry entry) {
+    boolean isSettled = entry.created().isBefore(Instant.now().minus(PATIENCE.multipliedBy(3)));
+    where(entry.id())
+        .exceptionallyCompose(
+            failure ->
+                isSettled && SandboxException.caused(failure, SandboxException.Kind.UNKNOWN)
+                    ? askDirectory(replyTo -> new Directory.Remove(entry.id(), replyTo))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  /** Why a sandbox cannot be opened; empty if it can, or if it does not reply in time. */
+  public CompletionStage<String> problem(String id) {
+    return this.<String>ask(id, SandboxProtocol.Inspect::new, ATTEMPT.multipliedBy(3))
+        .exceptionally(failure -> "");
   }
 
   /** The URL of the server that runs a sandbox; empty where there is but one server. */
   public CompletionStage<String> where(String id) {
-    return insist(() -> ask(id, SandboxEntity.Where::new, ATTEMPT), ATTEMPTS);
+    return insist(() -> ask(id, SandboxProtocol.Where::new, ATTEMPT), ATTEMPTS);
   }
 
   /** Ends a sandbox for good. */
   public CompletionStage<String> delete(String id) {
-    return this.<String>ask(id, SandboxEntity.Delete::new)
+    return this.<String>ask(id, SandboxProtocol.Delete::new)
         .thenCompose(deleted -> askDirectory(replyTo -> new Directory.Remove(id, replyTo)));
   }
 
@@ -123,7 +141,7 @@ public final class Sandboxes {
 
   /** Looks at what runs in a sandbox. */
   public <T> CompletionStage<T> look(String id, Function<World, T> question) {
-    return ask(id, replyTo -> new SandboxEntity.Look<>(question, replyTo));
+    return ask(id, replyTo -> new SandboxProtocol.Look<>(question, replyTo));
   }
 
   private <T> CompletionStage<T> askDirectory(

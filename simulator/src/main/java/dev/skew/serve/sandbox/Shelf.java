@@ -1,6 +1,6 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.serve.sandbox.SandboxEntity.Command;
+import dev.skew.serve.sandbox.SandboxProtocol.Command;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;

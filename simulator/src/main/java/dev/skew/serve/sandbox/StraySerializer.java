@@ -1,7 +1,7 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.serve.sandbox.SandboxEntity.Command;
-import dev.skew.serve.sandbox.SandboxEntity.Strayed;
+import dev.skew.serve.sandbox.SandboxProtocol.Command;
+import dev.skew.serve.sandbox.SandboxProtocol.Strayed;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.apache.pekko.actor.ExtendedActorSystem;

@@ -1,5 +1,8 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.serve.result.Words;
+import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.world.fault.FaultSyntaxException;
 import java.time.Clock;
 import java.time.Duration;
@@ -7,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -17,6 +19,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a {@link World} on at its pace, in slices of a few milliseconds, so that many of them share
@@ -36,15 +39,29 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
   private static final long NEWS_INTERVAL_NANOS = 100_000_000;
 
   private static final long FIRST_STEP_NANOS = 10_000_000;
-  private static final long LONGEST_STEP_NANOS = 3_600_000_000_000L;
 
-  sealed interface Command {}
+  /** How long a request waits for recovery; less than its caller waits for a reply. */
+  private static final long MAX_WAIT_NANOS = 15_000_000_000L;
+
+  sealed interface Command {
+
+    /** Who waits for a reply, if anyone does. */
+    default @Nullable ActorRef<? extends StatusReply<?>> replyTo() {
+      return null;
+    }
+  }
 
   /** Stand still until a command has been performed or dropped, and say where. */
-  record Hold(ActorRef<Held> replyTo) implements Command {}
+  record Hold(SandboxProtocol.Act act) implements Command {
+    @Override
+    public ActorRef<StatusReply<Done>> replyTo() {
+      return act.replyTo();
+    }
+  }
 
-  /** Where the run stands, and whether it is over. */
-  record Held(long atNanos, boolean isOver) {}
+  enum Stop implements Command {
+    STOP
+  }
 
   /** Do what has been stored; ends a {@link Hold}. */
   record Perform(String line, boolean byTrainer, ActorRef<StatusReply<Done>> replyTo)
@@ -73,72 +90,118 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
     GO_ON
   }
 
+  /**
+   * What a world is started with.
+   *
+   * @param factory builds the world, on the actor's thread, with a receiver for its checkpoints
+   * @param onlooker is shown the world whenever its progress is reported to the entity
+   */
+  record Setup(
+      Function<Consumer<Checkpoint>, World> factory,
+      SandboxState stored,
+      ActorRef<SandboxProtocol.Command> entity,
+      SandboxStatus status,
+      Consumer<World> onlooker) {}
+
+  private record Waiting(Command command, long sinceWallNanos) {}
+
   private final TimerScheduler<Command> timers;
   private final Clock clock;
-  private final ActorRef<Long> marks;
-  private final Consumer<World> onlooker;
+  private final Setup setup;
+  private final MemoryBudget.Lease lease;
+  private final CheckpointVerifier verifier;
   private final World world;
   private final Pacer pacer;
   private final long resumeNanos;
-  private final Queue<Command> waiting = new ArrayDeque<>();
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
   private long stepNanos = FIRST_STEP_NANOS;
   private int holds;
   private long markedNanos;
   private long markedAtWallNanos;
   private long newsAtWallNanos;
   private boolean isToldToGoOn;
+  private long checkedAtWallNanos;
+  private @Nullable SandboxException limit;
 
-  /**
-   * @param world made on the thread of this actor
-   * @param resumeNanos how far the run had come in its former life; it goes there at once
-   * @param marks told now and then how far the run is
-   * @param onlooker shown the world as often
-   */
-  static Behavior<Command> create(
-      Supplier<World> world,
-      Pace pace,
-      long resumeNanos,
-      Clock clock,
-      ActorRef<Long> marks,
-      Consumer<World> onlooker) {
+  static Behavior<Command> create(Setup setup, MemoryBudget budget, Clock clock) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
-                timers ->
-                    new WorldActor(
-                        context, timers, world.get(), pace, resumeNanos, clock, marks, onlooker)));
+                timers -> {
+                  try {
+                    return new WorldActor(context, timers, setup, budget, clock);
+                  } catch (RuntimeException | AssertionError | StackOverflowError e) {
+                    return failed(context, setup, explain(context, e));
+                  }
+                }));
   }
 
   private WorldActor(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      World world,
-      Pace pace,
-      long resumeNanos,
-      Clock clock,
-      ActorRef<Long> marks,
-      Consumer<World> onlooker) {
+      Setup setup,
+      MemoryBudget budget,
+      Clock clock) {
     super(context);
     this.timers = timers;
-    this.world = world;
-    this.resumeNanos = resumeNanos;
+    this.setup = setup;
     this.clock = clock;
-    this.marks = marks;
-    this.onlooker = onlooker;
-    this.pacer = new Pacer(pace, resumeNanos, wallNanos());
-    this.markedNanos = resumeNanos;
+    this.verifier = new CheckpointVerifier(setup.stored().checkpoints());
+    this.world = setup.factory().apply(verifier::onCheckpoint);
+    this.lease = budget.lease(() -> setup.entity().tell(SandboxProtocol.Idle.IDLE));
+    this.resumeNanos = setup.stored().reachedNanos();
+    this.pacer = new Pacer(setup.stored().pace(), resumeNanos, wallNanos());
     this.markedAtWallNanos = wallNanos();
     this.newsAtWallNanos = wallNanos();
+    this.checkedAtWallNanos = wallNanos() - MemoryBudget.CHECK_INTERVAL_NANOS;
     goOn();
   }
 
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessageEquals(Tick.GO_ON, this::onGoOn)
-        .onMessage(Command.class, this::onCommand)
+        .onMessageEquals(Stop.STOP, Behaviors::stopped)
+        .onMessage(Command.class, this::guarded)
         .onSignal(PostStop.class, signal -> onStop())
         .build();
+  }
+
+  /** A failure ends this world only, and every caller gets the reason. */
+  private Behavior<Command> guarded(Command command) {
+    try {
+      return command == Tick.GO_ON ? onGoOn() : onCommand(command);
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      SandboxException reason = explain(getContext(), e);
+      refuse(command, reason);
+      close(reason);
+      return failed(getContext(), setup, reason);
+    }
+  }
+
+  private static SandboxException explain(ActorContext<Command> context, Throwable failure) {
+    if (failure instanceof SandboxException known) {
+      return known;
+    }
+    context.getLog().error("the simulation of {} failed", context.getSelf().path(), failure);
+    return new SandboxException(
+        Kind.BROKEN, "the sandbox stopped with an internal error: " + failure.getMessage());
+  }
+
+  private static Behavior<Command> failed(
+      ActorContext<Command> context, Setup setup, SandboxException reason) {
+    setup.entity().tell(new SandboxProtocol.Failed(context.getSelf(), reason));
+    return Behaviors.receiveMessage(
+        command -> {
+          refuse(command, reason);
+          return command == Stop.STOP ? Behaviors.stopped() : Behaviors.same();
+        });
+  }
+
+  private static void refuse(Command command, SandboxException reason) {
+    ActorRef<? extends StatusReply<?>> replyTo = command.replyTo();
+    if (replyTo != null) {
+      reason.sendTo(replyTo);
+    }
   }
 
   /** For how long something took; a clock that somebody sets would tell nonsense. */
@@ -147,8 +210,8 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
   }
 
   private Behavior<Command> onCommand(Command command) {
-    if (isCatchingUp()) {
-      waiting.add(command);
+    if (isCatchingUp() && command.replyTo() != null) {
+      waiting.add(new Waiting(command, wallNanos()));
     } else {
       carryOut(command);
     }
@@ -158,14 +221,21 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
   private void carryOut(Command command) {
     if (command instanceof Look<?> look) {
       look.answer(world);
+      if (stands()) {
+        lease.idle();
+      }
     } else if (command instanceof Hold hold) {
-      holds++;
-      hold.replyTo().tell(new Held(world.nowNanos(), world.isOver()));
+      hold(hold);
     } else if (command instanceof Perform perform) {
       perform(perform);
       release();
     } else if (command instanceof SetPace order) {
       pacer.set(order.pace(), world.nowNanos(), wallNanos());
+      if (order.pace().state() != Pace.State.PAUSED) {
+        limit = null;
+        setup.status().setLimit(null);
+        checkMemory();
+      }
       tellSpeed();
       goOn();
     } else {
@@ -173,7 +243,30 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
     }
   }
 
+  private void hold(Hold hold) {
+    if (limit != null) {
+      refuse(hold, limit);
+    } else if (world.isOver() || setup.stored().score() != null) {
+      refuse(hold, over());
+    } else {
+      holds++;
+      setup
+          .entity()
+          .tell(new SandboxProtocol.Held(getContext().getSelf(), hold.act(), world.nowNanos()));
+    }
+  }
+
+  private static SandboxException over() {
+    return new SandboxException(
+        Kind.CONFLICT, "the run is over; fork it to try what else could be done");
+  }
+
   private void perform(Perform perform) {
+    if (world.isOver()) { // an earlier command at the same time ended it
+      refuse(perform, over());
+      return;
+    }
+    verifier.onCommand(world.nowNanos());
     try {
       Done done = world.perform(perform.line(), perform.byTrainer());
       perform.replyTo().tell(StatusReply.success(done));
@@ -188,7 +281,7 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
   }
 
   private boolean isCatchingUp() {
-    return world.nowNanos() < resumeNanos && !world.isOver();
+    return world.nowNanos() < resumeNanos && !world.isOver() && limit == null;
   }
 
   /** At once, and not at the next tick. */
@@ -205,16 +298,17 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
     if (isCatchingUp()) {
       moveTowards(resumeNanos);
       if (isCatchingUp()) {
+        expireWaiting();
         goOn();
         return this;
       }
       pacer.set(pacer.pace(), world.nowNanos(), wallNanos());
       tellSpeed();
-      while (!waiting.isEmpty()) {
-        carryOut(waiting.remove());
-      }
     }
-    if (holds > 0 || world.isOver()) {
+    while (!waiting.isEmpty()) {
+      carryOut(waiting.remove().command());
+    }
+    if (holds > 0 || world.isOver() || limit != null) {
       mark();
       return this;
     }
@@ -232,6 +326,33 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
     return this;
   }
 
+  private void expireWaiting() {
+    while (!waiting.isEmpty()
+        && wallNanos() - waiting.element().sinceWallNanos() > MAX_WAIT_NANOS) {
+      String progress =
+          "the sandbox is recovering and has replayed %s of %s; retry later"
+              .formatted(Words.clock(world.nowNanos()), Words.clock(resumeNanos));
+      refuse(waiting.remove().command(), new SandboxException(Kind.UNAVAILABLE, progress));
+    }
+  }
+
+  /** Pauses at a memory limit. A recovery that only lacks room now is abandoned, to be retried. */
+  private void checkMemory() {
+    checkedAtWallNanos = wallNanos();
+    boolean isReplay = isCatchingUp();
+    SandboxException reached = lease.resize(world.estimatedBytes(), isReplay).orElse(null);
+    if (reached == null || world.isOver()) {
+      return;
+    }
+    if (isReplay && reached.kind() == Kind.UNAVAILABLE) {
+      throw reached;
+    }
+    limit = reached;
+    setup.status().setLimit(reached.getMessage());
+    mark();
+    setup.entity().tell(new SandboxProtocol.Limited(getContext().getSelf()));
+  }
+
   /** Steps grow and shrink until a slice holds a few of them. */
   private void moveTowards(long nanos) {
     long began = wallNanos();
@@ -242,13 +363,22 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
       if (took > SLICE_NANOS / 2) {
         stepNanos = Math.max(1, stepNanos / 2);
       } else if (took < SLICE_NANOS / 8) {
-        stepNanos = Math.min(LONGEST_STEP_NANOS, stepNanos * 2);
+        stepNanos = Math.min(MemoryBudget.MAX_STEP_NANOS, stepNanos * 2);
       }
+    }
+    if (world.isOver()) {
+      verifier.onEnd();
+    }
+    verifier.divergence().ifPresent(setup.status()::setDivergence);
+    if (stands() || wallNanos() - checkedAtWallNanos >= MemoryBudget.CHECK_INTERVAL_NANOS) {
+      checkMemory();
     }
   }
 
   private boolean stands() {
-    return world.isOver() || pacer.pace().stateAt(world.nowNanos()) == Pace.State.PAUSED;
+    return world.isOver()
+        || limit != null
+        || pacer.pace().stateAt(world.nowNanos()) == Pace.State.PAUSED;
   }
 
   /** A run that rushes leaps in the eyes of those outside. */
@@ -268,14 +398,26 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
         && (stands || now - markedAtWallNanos > MARK_INTERVAL_NANOS)) {
       markedNanos = world.nowNanos();
       markedAtWallNanos = now;
-      marks.tell(markedNanos);
-      onlooker.accept(world);
+      setup
+          .entity()
+          .tell(
+              new SandboxProtocol.Marked(getContext().getSelf(), markedNanos, verifier.toStore()));
+      setup.onlooker().accept(world);
       tellSpeed();
+    }
+    if (stands) {
+      lease.idle();
     }
   }
 
   private Behavior<Command> onStop() {
-    world.close();
+    close(new SandboxException(Kind.UNAVAILABLE, "the sandbox was unloaded; retry"));
     return this;
+  }
+
+  private void close(SandboxException reason) {
+    waiting.forEach(each -> refuse(each.command(), reason));
+    lease.close();
+    world.close();
   }
 }

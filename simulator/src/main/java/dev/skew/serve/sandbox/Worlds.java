@@ -3,19 +3,24 @@ package dev.skew.serve.sandbox;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
+import dev.skew.world.fault.FaultGrammar;
+import dev.skew.world.fault.FaultSyntaxException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,6 +33,7 @@ public final class Worlds {
   static final String DISPATCHER = "skew.worlds-dispatcher";
 
   private final Clock clock;
+  private final MemoryBudget budget;
   private final List<Runbook> runbooks;
   private final Consumer<Firing> pager;
   private final Consumer<String> onOver;
@@ -39,30 +45,73 @@ public final class Worlds {
    * @param onOver told the id of a sandbox when its run is over; must not wait
    */
   public Worlds(
-      Clock clock, List<Runbook> runbooks, Consumer<Firing> pager, Consumer<String> onOver) {
+      Clock clock,
+      List<Runbook> runbooks,
+      Consumer<Firing> pager,
+      Consumer<String> onOver,
+      MemoryBudget budget) {
+    this.budget = budget;
     this.clock = clock;
     this.runbooks = List.copyOf(runbooks);
     this.pager = pager;
     this.onOver = onOver;
   }
 
-  Behavior<WorldActor.Command> behavior(String id, SandboxState state, ActorRef<Long> marks) {
-    Plan plan = Objects.requireNonNull(state.plan());
-    return WorldActor.create(
-        () -> world(plan, state),
-        state.pace(),
-        state.reachedNanos(),
-        clock,
-        marks,
-        world -> {
-          pager.accept(world.firing(id));
-          if (world.isOver()) {
-            onOver.accept(id);
-          }
-        });
+  /** Why this server cannot open a stored sandbox. Parses it, and runs nothing. */
+  Optional<SandboxException> problem(SandboxState state) {
+    return Optional.ofNullable(state.damage())
+        .or(() -> problemOfPlan(state))
+        .map(
+            reason ->
+                new SandboxException(
+                    SandboxException.Kind.UNREADABLE,
+                    "the sandbox cannot be opened: "
+                        + reason
+                        + ". Its data is kept until you delete it."));
   }
 
-  private World world(Plan plan, SandboxState state) {
+  private Optional<String> problemOfPlan(SandboxState state) {
+    Plan plan = state.plan();
+    if (plan == null) {
+      return Optional.empty();
+    }
+    try {
+      rules(plan);
+      for (SandboxState.Given given : state.commands()) {
+        FaultGrammar.parse(given.command().line());
+      }
+      return budget.refusal(scenario(plan));
+    } catch (FaultSyntaxException e) {
+      return Optional.of("a stored command is invalid: " + e.getMessage());
+    } catch (RuntimeException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  Behavior<WorldActor.Command> behavior(
+      String id,
+      SandboxState state,
+      ActorRef<SandboxProtocol.Command> entity,
+      SandboxStatus status) {
+    Plan plan = Objects.requireNonNull(state.plan());
+    Consumer<World> onlooker =
+        world -> {
+          // Opening an old sandbox must not send its alerts again.
+          if (world.nowNanos() > state.reachedNanos()) {
+            pager.accept(world.firing(id));
+          }
+          if (world.isOver() && state.score() == null) {
+            onOver.accept(id);
+          }
+        };
+    return WorldActor.create(
+        new WorldActor.Setup(
+            checkpoints -> world(plan, state, checkpoints), state, entity, status, onlooker),
+        budget,
+        clock);
+  }
+
+  private World world(Plan plan, SandboxState state, Consumer<Checkpoint> checkpoints) {
     World world =
         new World(
             request(plan, state),
@@ -70,7 +119,7 @@ public final class Worlds {
             rules(plan),
             RunbookPack.standardWith(runbooks),
             clock.millis(),
-            checkpoint -> {});
+            checkpoints);
     state.handling().ticks().forEach(world.checklists()::tick);
     return world;
   }
@@ -84,7 +133,8 @@ public final class Worlds {
   private static Scenario scenario(Plan plan) {
     Plan.Omission omission = plan.omission();
     try {
-      Scenario whole = ScenarioReader.read(plan.scenarioFile(), plan.scenarioText());
+      Scenario whole =
+          ScenarioReader.read(plan.scenarioFile(), plan.scenarioText(), Model.of(plan.model()));
       RunRequest undisturbed = RunRequest.of(whole, plan.seed());
       return omission.names().isEmpty()
           ? whole
@@ -92,18 +142,26 @@ public final class Worlds {
               .request()
               .scenario();
     } catch (ScenarioException | ForkException e) {
-      throw new IllegalStateException("a scenario was stored that cannot be read", e);
+      throw new IllegalStateException("the stored scenario is invalid: " + e.getMessage(), e);
     }
   }
 
   private static List<RuleGroup> rules(Plan plan) {
-    if (plan.ruleText().isEmpty()) {
-      return RulePack.standard();
+    List<Plan.RuleText> files =
+        plan.ruleText().isEmpty()
+            ? plan.builtInRules()
+            : List.of(new Plan.RuleText("rules", plan.ruleText()));
+    if (files.isEmpty()) {
+      return Model.of(plan.model()).rules();
     }
     try {
-      return RuleFile.read("rules", plan.ruleText(), RuleFile.Dialect.DEFAULT).groups();
+      List<RuleGroup> groups = new ArrayList<>();
+      for (Plan.RuleText each : files) {
+        groups.addAll(RuleFile.read(each.file(), each.text(), RuleFile.Dialect.DEFAULT).groups());
+      }
+      return groups;
     } catch (BadFileException e) {
-      throw new IllegalStateException("rules were stored that cannot be read", e);
+      throw new IllegalStateException("the stored rules are invalid: " + e.getMessage(), e);
     }
   }
 }

@@ -92,6 +92,10 @@ final class ClusterServer implements AutoCloseable {
     }
   }
 
+  URI uri() {
+    return uri;
+  }
+
   /** Returns when the server has joined the others. */
   void awaitReady() throws IOException, InterruptedException {
     while (!isReady()) {

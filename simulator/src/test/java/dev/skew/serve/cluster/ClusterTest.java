@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.testkit.ConcurrentCallers;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,17 +19,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Order(2)
 class ClusterTest {
 
   private static final String SCENARIO =
       """
-      {"name": "shared", "duration": "10m",
+      {"name": "shared", "duration": "5m",
        "topology": {"nodes": [{"role": "etcd", "count": 3}, {"role": "client", "count": 1}]},
-       "workloads": [{"name": "config", "target": "consensus", "open": {"rate": "20/s"},
+       "workloads": [{"name": "config", "target": "consensus", "open": {"rate": "5/s"},
                       "keys": {"count": 5}, "mix": {"write": 100}}]}
       """;
 
@@ -54,6 +58,8 @@ class ClusterTest {
   @Test
   @Timeout(300)
   void sandboxesOfAKilledServerLiveOnElsewhere() throws Exception {
+    new ConcurrentCallers(servers.stream().map(ClusterServer::uri).toList())
+        .assertEveryChangeIsAppliedOnce();
     String running = create(servers.get(0), 1);
     ClusterServer victim = serverOf(running);
     ClusterServer witness = servers.get(victim == servers.get(0) ? 1 : 0);
@@ -69,15 +75,14 @@ class ClusterTest {
       acknowledged.add(command(witness, running, i));
     }
 
-    String sweep = sweep(witness);
     victim.insist("PUT", "/api/maturity/answers", "{\"playbooks\": 3}");
+
+    String sweep = sweep(witness);
 
     victim.kill();
 
     long reached = lastEvent(running);
-    while (lastEvent(running) == reached) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> lastEvent(running) != reached);
     for (int i = 0; i < acknowledged.size(); i++) {
       assertThat(command(witness, running, i)).isEqualTo(acknowledged.get(i));
     }
@@ -85,10 +90,8 @@ class ClusterTest {
       assertThat(witness.insist("GET", each.getKey(), "")).isEqualTo(each.getValue());
     }
     assertThat(witness.insist("GET", "/api/sandboxes", "").get("sandboxes")).hasSize(7);
+    Poll.until(() -> witness.insist("GET", sweep, "").get("over").asBoolean());
     JsonNode swept = witness.insist("GET", sweep, "");
-    while (!swept.get("over").asBoolean()) {
-      swept = witness.insist("GET", sweep, "");
-    }
     assertThat(swept.get("done").asInt()).isEqualTo(20);
     assertThat(witness.insist("GET", "/api/maturity", "").get("points").asInt()).isEqualTo(3);
   }

@@ -11,6 +11,7 @@ import com.networknt.schema.SpecificationVersion;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.team.Team;
 import java.net.http.HttpResponse;
@@ -81,6 +82,7 @@ class ContractTest {
                   new Team(system.ignoreRef(), system.scheduler())),
               "",
               HttpSettings.of(config.getConfig("skew")),
+              MemoryBudget.of(config.getConfig("skew.limits")),
               "test")
           .endpoints()
           .forEach(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.serve.journal.SilentLog;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpResponse;
@@ -62,15 +63,16 @@ class JournalOutageTest {
 
     begin.take();
     HttpResponse<String> refused = command(server, sandbox, "during");
+    int readiness = server.ask("GET", "/readyz", "", "").statusCode();
     end.take();
 
+    assertThat(readiness).isEqualTo(503);
     assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503);
     assertThat(refused.headers().firstValue("Content-Type")).hasValue("application/problem+json");
     assertThat(refused.body()).contains("ask again, a command under the same id");
+    Poll.until(() -> server.ask("GET", "/readyz", "", "").statusCode() == 200);
+    Poll.until(() -> command(server, sandbox, "during").statusCode() != 503);
     HttpResponse<String> again = command(server, sandbox, "during");
-    while (again.statusCode() == 503) {
-      again = command(server, sandbox, "during");
-    }
     assertThat(again.statusCode()).as(again.body()).isEqualTo(200);
     assertThat(RunningServer.json(command(server, sandbox, "before"))).isEqualTo(before);
     assertThat(server.ask("GET", sandbox + "/recording", "", "").body())

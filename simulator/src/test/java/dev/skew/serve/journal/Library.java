@@ -48,7 +48,17 @@ final class Library implements AutoCloseable {
   static Library open(JournalSettings settings, Config changes) throws JournalException {
     JournalSchema.prepare(settings);
     return new Library(
-        changes.withFallback(settings.pekkoConfig()).withFallback(ConfigFactory.load()).resolve());
+        changes
+            .withFallback(
+                ConfigFactory.parseMap(
+                    Map.of(
+                        "skew-journal-types.noted",
+                        Notebook.Noted.class.getName(),
+                        "skew-journal-types.notes",
+                        Notebook.Notes.class.getName())))
+            .withFallback(settings.pekkoConfig())
+            .withFallback(ConfigFactory.load())
+            .resolve());
   }
 
   CompletableFuture<Done> write(String notebook, Integer... numbers) {

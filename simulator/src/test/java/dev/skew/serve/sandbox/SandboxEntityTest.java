@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.runbook.Checklist;
 import dev.skew.rehearse.runbook.Tick;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -14,7 +15,8 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
-import dev.skew.serve.sandbox.SandboxEntity.Command;
+import dev.skew.serve.sandbox.SandboxProtocol.Command;
+import dev.skew.testkit.Poll;
 import dev.skew.world.fault.FaultEvent;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -57,7 +59,9 @@ class SandboxEntityTest {
           false,
           3,
           new Plan.Keys("", ""),
-          Instant.EPOCH);
+          Instant.EPOCH,
+          Model.DEFAULT.number(),
+          List.of());
 
   private ActorTestKit kit;
 
@@ -76,7 +80,13 @@ class SandboxEntityTest {
   private ActorRef<Command> start(String id) {
     return kit.spawn(
         SandboxEntity.create(
-            id, new Worlds(Clock.systemUTC(), List.of(), firing -> {}, over -> {})),
+            id,
+            new Worlds(
+                Clock.systemUTC(),
+                List.of(),
+                firing -> {},
+                over -> {},
+                new MemoryBudget(1 << 30, 1 << 30))),
         id + UUID.randomUUID());
   }
 
@@ -89,19 +99,19 @@ class SandboxEntityTest {
   }
 
   private <T> T look(ActorRef<Command> sandbox, Function<World, T> question) {
-    return ask(sandbox, replyTo -> new SandboxEntity.Look<>(question, replyTo));
+    return ask(sandbox, replyTo -> new SandboxProtocol.Look<>(question, replyTo));
   }
 
   private Done act(ActorRef<Command> sandbox, String id, String line) {
-    return ask(sandbox, replyTo -> new SandboxEntity.Act(id, line, true, replyTo));
+    return ask(sandbox, replyTo -> new SandboxProtocol.Act(id, line, true, replyTo));
   }
 
   private void runTo(ActorRef<Command> sandbox, int second) {
     Pace pace = Pace.running(1).rushingTo(second * SimTime.SECOND);
-    ask(sandbox, (ActorRef<StatusReply<Pace>> replyTo) -> new SandboxEntity.SetPace(pace, replyTo));
-    while (look(sandbox, World::nowNanos) < second * SimTime.SECOND) {
-      Thread.onSpinWait();
-    }
+    ask(
+        sandbox,
+        (ActorRef<StatusReply<Pace>> replyTo) -> new SandboxProtocol.SetPace(old -> pace, replyTo));
+    Poll.until(() -> look(sandbox, World::nowNanos) >= second * SimTime.SECOND);
   }
 
   @Test
@@ -110,7 +120,7 @@ class SandboxEntityTest {
     ask(
         sandbox,
         (ActorRef<StatusReply<Plan>> replyTo) ->
-            new SandboxEntity.Create(PLAN, Pace.running(1).paused(), Past.NONE, replyTo));
+            new SandboxProtocol.Create(PLAN, Pace.running(1).paused(), Past.NONE, replyTo));
     runTo(sandbox, 20);
     Done crash = act(sandbox, "one", "chaos node crash --nodes etcd-1 --duration 5s");
     runTo(sandbox, 40);
@@ -119,7 +129,7 @@ class SandboxEntityTest {
     Tick tick = new Tick("split-brain", 10, 60 * SimTime.SECOND);
     ask(
         sandbox,
-        (ActorRef<StatusReply<Handling>> replyTo) -> new SandboxEntity.TickStep(tick, replyTo));
+        (ActorRef<StatusReply<Handling>> replyTo) -> new SandboxProtocol.TickStep(tick, replyTo));
     Checkpoint before = look(sandbox, World::checkpoint);
     RunRequest history = look(sandbox, World::request);
     kit.stop(sandbox);
@@ -153,12 +163,10 @@ class SandboxEntityTest {
     ask(
         sandbox,
         (ActorRef<StatusReply<Plan>> replyTo) ->
-            new SandboxEntity.Create(PLAN, Pace.running(100), Past.NONE, replyTo));
+            new SandboxProtocol.Create(PLAN, Pace.running(100), Past.NONE, replyTo));
     long began = System.nanoTime();
     long first = look(sandbox, World::nowNanos);
-    while (look(sandbox, World::nowNanos) < first + 60 * SimTime.SECOND) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> look(sandbox, World::nowNanos) >= first + 60 * SimTime.SECOND);
 
     assertThat(System.nanoTime() - began).isGreaterThan(400_000_000L);
   }
@@ -172,13 +180,13 @@ class SandboxEntityTest {
     ask(
         sandbox,
         (ActorRef<StatusReply<Plan>> replyTo) ->
-            new SandboxEntity.Create(PLAN, Pace.running(1).paused(), Past.NONE, replyTo));
+            new SandboxProtocol.Create(PLAN, Pace.running(1).paused(), Past.NONE, replyTo));
     assertThatThrownBy(
             () ->
                 ask(
                     sandbox,
                     (ActorRef<StatusReply<Plan>> replyTo) ->
-                        new SandboxEntity.Create(
+                        new SandboxProtocol.Create(
                             PLAN, Pace.running(1).paused(), Past.NONE, replyTo)))
         .hasMessageContaining("already");
     act(sandbox, "one", "chaos network heal");

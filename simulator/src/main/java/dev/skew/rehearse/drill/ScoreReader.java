@@ -1,0 +1,89 @@
+package dev.skew.rehearse.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads what {@link ScoreJson} writes, for display. The JSON omits what only scoring needs: the
+ * hints and alternative classes of a fault, and the level of a hint.
+ */
+public final class ScoreReader {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private ScoreReader() {}
+
+  public static Score read(String text) {
+    try {
+      JsonNode score = JSON.readTree(text);
+      return new Score(
+          medal(score),
+          score.path("faults").valueStream().map(ScoreReader::fault).toList(),
+          optionalMark(score.path("calm")),
+          optionalMark(score.path("dataLoss")),
+          score.path("claims").valueStream().map(ScoreReader::claim).toList(),
+          score.path("hints").valueStream().map(ScoreReader::hint).toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Score.OfFault fault(JsonNode json) {
+    Set<String> nodes = Set.copyOf(json.path("nodes").valueStream().map(JsonNode::asText).toList());
+    HiddenFault fault =
+        new HiddenFault(
+            json.path("entry").asText(),
+            json.path("command").asText(),
+            List.of(FaultClass.of(json.path("class").asText()).orElseThrow()),
+            "",
+            "",
+            List.of(nodes),
+            nanos(json.path("began")),
+            nanos(json.path("resolved")));
+    return new Score.OfFault(fault, mark(json.path("detection")), mark(json.path("resolution")));
+  }
+
+  private static Score.Judged claim(JsonNode json) {
+    String[] words = json.path("claim").asText().split(" ", 3);
+    List<String> nodes = words.length < 3 ? List.of() : List.of(words[2].split(",", -1));
+    Claim claim =
+        new Claim(
+            json.path("who").asText(),
+            nanos(json.path("at")),
+            FaultClass.of(words[1]).orElse(null),
+            nodes);
+    return new Score.Judged(claim, json.path("right").asBoolean());
+  }
+
+  private static Hints.Hint hint(JsonNode json) {
+    return new Hints.Hint(
+        new DrillLog.HintTaken(json.path("who").asText(), nanos(json.path("at"))),
+        0,
+        json.path("text").asText());
+  }
+
+  private static Optional<Mark> optionalMark(JsonNode json) {
+    return json.isObject() ? Optional.of(mark(json)) : Optional.empty();
+  }
+
+  private static Mark mark(JsonNode json) {
+    return new Mark(
+        medal(json),
+        json.path("value").asDouble(Double.POSITIVE_INFINITY),
+        json.path("evidence").asText());
+  }
+
+  private static Medal medal(JsonNode json) {
+    return Medal.valueOf(json.path("medal").asText().toUpperCase(Locale.ROOT));
+  }
+
+  private static long nanos(JsonNode seconds) {
+    return seconds.isNumber() ? Math.round(seconds.asDouble() * 1e9) : Long.MAX_VALUE;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Run;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Runs the replays behind reports, recordings and forks within the server's memory budget. */
+public record BudgetedRunner(MemoryBudget budget) implements SimulationRunner {
+
+  @Override
+  public Report run(RunRequest request, RunListener listener) {
+    return runWhile(request, listener, () -> true).orElseThrow();
+  }
+
+  /**
+   * Runs as long as a condition holds.
+   *
+   * @return empty if the condition ended the run early
+   * @throws SandboxException at a memory limit
+   */
+  public Optional<Report> runWhile(
+      RunRequest request, RunListener listener, BooleanSupplier condition) {
+    try (MemoryBudget.Lease lease = budget.lease(() -> {})) {
+      reserve(lease, MemoryEstimate.initialBytes(request.scenario()));
+      long fixedBytes = MemoryEstimate.fixedBytes(request.scenario());
+      try (Run run = Run.begin(request, listener)) {
+        while (!run.isOver() && condition.getAsBoolean()) {
+          advance(run);
+          reserve(lease, fixedBytes + run.estimatedBytes());
+        }
+        return run.isOver() ? Optional.of(run.report()) : Optional.empty();
+      }
+    }
+  }
+
+  private static void advance(Run run) {
+    long began = System.nanoTime();
+    while (!run.isOver() && System.nanoTime() - began < MemoryBudget.CHECK_INTERVAL_NANOS) {
+      run.advanceTo(run.nowNanos() + MemoryBudget.MAX_STEP_NANOS);
+    }
+  }
+
+  private static void reserve(MemoryBudget.Lease lease, long bytes) {
+    Optional<SandboxException> limit = lease.resize(bytes, true);
+    if (limit.isPresent()) {
+      throw limit.get();
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.skew.serve.sandbox;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a sandbox's users must be warned of. Its world writes it, and any thread can read it. */
+public final class SandboxStatus {
+
+  private volatile @Nullable String divergence;
+  private volatile @Nullable String limit;
+
+  /** Where the run differs from its stored history. */
+  public Optional<String> divergence() {
+    return Optional.ofNullable(divergence);
+  }
+
+  /** The limit at which the server paused it. */
+  public Optional<String> limit() {
+    return Optional.ofNullable(limit);
+  }
+
+  void setDivergence(String text) {
+    divergence = text;
+  }
+
+  void setLimit(@Nullable String text) {
+    limit = text;
+  }
+}

@@ -1,0 +1,17 @@
+package dev.skew.serve.http;
+
+import dev.skew.testkit.ConcurrentCallers;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConcurrentRequestsTest {
+
+  @Test
+  void appliesEveryConcurrentChangeOnce(@TempDir Path folder) {
+    try (RunningServer server = new RunningServer(folder, "")) {
+      new ConcurrentCallers(List.of(server.uri("/"))).assertEveryChangeIsAppliedOnce();
+    }
+  }
+}

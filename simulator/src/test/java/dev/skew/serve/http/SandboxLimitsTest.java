@@ -1,0 +1,83 @@
+package dev.skew.serve.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.testkit.Poll;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SandboxLimitsTest {
+
+  private static final String SMALL = "limits { sandbox-memory = 16MiB, total-memory = 24MiB }";
+  private static final String RUSH = "{\"action\": \"run-until\", \"until\": \"1d\"}";
+
+  @Test
+  void refusesAScenarioThatCannotFit(@TempDir Path folder) throws IOException {
+    try (RunningServer server = new RunningServer(folder, "limits.sandbox-memory = 128MiB")) {
+      HttpResponse<String> refused = server.ask("POST", "/api/sandboxes", order("high-rate"), "");
+
+      assertThat(refused.statusCode()).isEqualTo(400);
+      assertThat(refused.body()).contains("skew.limits.sandbox-memory is 128 MiB");
+      assertThat(server.get("/api/sandboxes").path("sandboxes")).isEmpty();
+    }
+  }
+
+  @Test
+  void pausesAtTheLimitAndStaysReadableUntilTheLimitIsRaised(@TempDir Path folder)
+      throws IOException {
+    String sandbox;
+    JsonNode paused;
+    try (RunningServer server = new RunningServer(folder, SMALL)) {
+      sandbox = runToLimit(server);
+      paused = server.get(sandbox);
+
+      assertThat(paused.path("state").asText()).isEqualTo("paused");
+      assertThat(paused.path("limit").asText()).contains("skew.limits.sandbox-memory is 16 MiB");
+      assertThat(server.ask("POST", sandbox + "/clock", RUSH, "").statusCode()).isEqualTo(409);
+      assertThat(
+              server.post(sandbox + "/commands", "{\"command\": \"chaos clear\"}").path("detail"))
+          .isEqualTo(paused.path("limit"));
+      assertThat(server.get(sandbox + "/report").path("events").asLong()).isPositive();
+      // Both do not fit, so the first is unloaded and recovered.
+      runToLimit(server);
+      assertThat(server.get(sandbox)).isEqualTo(paused);
+    }
+    try (RunningServer server = new RunningServer(folder, SMALL)) {
+      assertThat(server.get(sandbox)).isEqualTo(paused);
+    }
+    try (RunningServer server = new RunningServer(folder, "limits.sandbox-memory = 2MiB")) {
+      assertThat(server.get("/api/sandboxes").at("/sandboxes/0/unreadable").asText())
+          .contains("sandbox-memory is 2 MiB");
+      assertThat(server.ask("GET", "/readyz", "", "").statusCode()).isEqualTo(200);
+    }
+    try (RunningServer server = new RunningServer(folder, "")) {
+      server.runTo(sandbox, paused.path("virtualSeconds").asInt() + 2, "");
+      assertThat(server.get(sandbox).has("limit")).isFalse();
+      assertThat(server.get(sandbox).has("divergence")).isFalse();
+    }
+  }
+
+  private static String runToLimit(RunningServer server) throws IOException {
+    JsonNode created = server.post("/api/sandboxes", order("busy-day"));
+    assertThat(created.has("id")).as("%s", created).isTrue();
+    String sandbox = "/api/sandboxes/" + created.path("id").asText();
+    server.post(sandbox + "/clock", RUSH);
+    Poll.until(() -> server.get(sandbox).has("limit"));
+    return sandbox;
+  }
+
+  private static String order(String scenario) throws IOException {
+    return Bodies.text(
+        Map.of(
+            "speed",
+            0,
+            "scenario",
+            Files.readString(Path.of("src/test/resources/server", scenario + ".yaml"))));
+  }
+}
