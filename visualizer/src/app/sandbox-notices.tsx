@@ -9,12 +9,16 @@ import styles from "./sandbox-notices.module.css";
 /** Why the page does not show what one would expect. */
 export function SandboxNotices(props: { problem: Problem | null }) {
   const { problem } = props;
-  const { virtualSeconds: now, state } = useClock();
+  const { virtualSeconds: now, state, limit, divergence } = useClock();
   const setback = useSetback(now);
   const [at, setAt] = useInstant();
   return (
     <>
       {problem && <Notice>{reason(problem)} What you see is the last that was heard of it.</Notice>}
+      {limit !== undefined && <Notice>Paused at a memory limit: {limit}.</Notice>}
+      {divergence !== undefined && (
+        <Notice>This run differs from the one that was stored: {divergence}.</Notice>
+      )}
       {setback !== undefined && (
         <Notice>
           The sandbox had come to {stopwatch(setback, 0)}, and its clock jumped back: the server was

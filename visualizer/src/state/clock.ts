@@ -7,6 +7,10 @@ export interface Reading extends Schema<"Time"> {
   readonly date: string;
   /** By the browser's clock that only goes forward, in milliseconds. */
   readonly heardAt: number;
+  /** The memory limit at which the server paused the sandbox. */
+  readonly limit?: string;
+  /** Where the run differs from its stored history. */
+  readonly divergence?: string;
 }
 
 /** Without news for so long the clock waits for some. */

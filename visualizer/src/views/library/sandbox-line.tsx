@@ -18,7 +18,7 @@ type Sandbox = Answer<"/api/sandboxes">["sandboxes"][number];
 
 /** A sandbox to go on with, and what else can be done with it. */
 export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
-  const { id, scenario, drill, created } = props.sandbox;
+  const { id, scenario, drill, created, unreadable } = props.sandbox;
   const { data, error } = useReading(id, LOOK_AGAIN_MILLIS);
   const [isLeaving, setIsLeaving] = useState(false);
   const download = useDownload(id);
@@ -56,14 +56,16 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
         <Menu.Dropdown>
           <CopyItems id={id} />
           {isTrainer && (
+            <Menu.Item
+              onClick={() => {
+                download.mutate();
+              }}
+            >
+              Download its recording
+            </Menu.Item>
+          )}
+          {(isTrainer || unreadable !== undefined) && (
             <>
-              <Menu.Item
-                onClick={() => {
-                  download.mutate();
-                }}
-              >
-                Download its recording
-              </Menu.Item>
               <Menu.Divider />
               <Menu.Item
                 className={styles.danger}
@@ -77,6 +79,7 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
           )}
         </Menu.Dropdown>
       </Menu>
+      {unreadable !== undefined && <Complaint>{unreadable}</Complaint>}
       {download.isPending && <p className={styles.note}>Writing its recording ...</p>}
       {download.error && <Complaint>{download.error.message}</Complaint>}
       {isLeaving && (

@@ -26,6 +26,8 @@ export function silenceWords({ status }: Problem): string {
       return "needs its token";
     case 404:
       return "deleted";
+    case 409:
+      return "cannot be opened";
     case 503:
       return "comes back ...";
     default:
