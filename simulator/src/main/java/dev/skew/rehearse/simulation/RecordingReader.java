@@ -23,6 +23,8 @@ public final class RecordingReader {
   /** More than this is no recording: a day of virtual time takes a tenth of it. */
   private static final long CHARACTERS_MAX = 128L * 1024 * 1024;
 
+  private static final int BYTE_ORDER_MARK = 0xFEFF;
+
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -60,16 +62,18 @@ public final class RecordingReader {
               number, header.path(RecordingFormat.VERSION).asText(), RecordingFormat.NUMBER));
     }
     if (!isText(header, RecordingFormat.VERSION) || !isNumber(header, RecordingFormat.SEED)) {
-      throw new UnreadableRecordingException("line 1: it must name version and seed");
+      throw new UnreadableRecordingException(
+          "line " + lineNumber + ": it must name version and seed");
     }
     if (header.has(RecordingFormat.UNTIL) && !isInstant(header, RecordingFormat.UNTIL)) {
-      throw new UnreadableRecordingException("line 1: until must be an instant in nanoseconds");
+      throw new UnreadableRecordingException(
+          "line " + lineNumber + ": until must be an instant in nanoseconds");
     }
     Model model = model(header);
     JsonNode scenario = needed("its scenario");
     if (!isText(scenario, RecordingFormat.SCENARIO_FILE)
         || !isText(scenario, RecordingFormat.SCENARIO_TEXT)) {
-      throw new UnreadableRecordingException("line 2: it must hold the scenario");
+      throw new UnreadableRecordingException("line " + lineNumber + ": it must hold the scenario");
     }
     readHistory();
     return new Recording(
@@ -86,17 +90,18 @@ public final class RecordingReader {
         model);
   }
 
-  private static Model model(JsonNode header) throws UnreadableRecordingException {
+  private Model model(JsonNode header) throws UnreadableRecordingException {
     if (!header.has(RecordingFormat.MODEL)) {
       return Model.UNVERSIONED;
     }
     if (!isNumber(header, RecordingFormat.MODEL)) {
-      throw new UnreadableRecordingException("line 1: model must be a whole number");
+      throw new UnreadableRecordingException(
+          "line " + lineNumber + ": model must be a whole number");
     }
     try {
       return Model.of(header.path(RecordingFormat.MODEL).asLong());
     } catch (IllegalArgumentException e) {
-      throw new UnreadableRecordingException("line 1: " + e.getMessage());
+      throw new UnreadableRecordingException("line " + lineNumber + ": " + e.getMessage());
     }
   }
 
@@ -172,10 +177,12 @@ public final class RecordingReader {
   /** The next line, or null at the end of the file or of what can be understood. */
   private @Nullable JsonNode next() throws IOException {
     String line = nextLine();
+    while (line != null && line.isBlank()) {
+      line = nextLine();
+    }
     if (line == null) {
       return null;
     }
-    lineNumber++;
     try {
       JsonNode node = JSON.readTree(line);
       if (node.isObject()) {
@@ -190,18 +197,26 @@ public final class RecordingReader {
 
   private @Nullable String nextLine() throws IOException {
     StringBuilder line = new StringBuilder();
-    int character = in.read();
+    int character = nextCharacter();
+    if (lineNumber == 0 && character == BYTE_ORDER_MARK) {
+      character = nextCharacter();
+    }
     if (character < 0) {
       return null;
     }
+    lineNumber++;
     while (character >= 0 && character != '\n') {
       line.append((char) character);
-      if (--charactersLeft < 0) {
-        throw new IOException("larger than " + CHARACTERS_MAX + " characters");
-      }
-      character = in.read();
+      character = nextCharacter();
     }
     return line.toString();
+  }
+
+  private int nextCharacter() throws IOException {
+    if (--charactersLeft < 0) {
+      throw new IOException("larger than " + CHARACTERS_MAX + " characters");
+    }
+    return in.read();
   }
 
   private static boolean isNumber(JsonNode line, String field) {

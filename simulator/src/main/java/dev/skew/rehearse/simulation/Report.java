@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.rehearse.scenario.Model;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param criteria the five success criteria of a chaos experiment, judged
  * @param measures what was measured, by name, in the order of the names
  * @param timeline what a person should read, in the order of time
+ * @param model under which it ran
  */
 public record Report(
     String scenario,
@@ -32,7 +34,8 @@ public record Report(
     List<ViolationReport> violations,
     List<Criterion> criteria,
     Map<String, Number> measures,
-    List<TimelineEntry> timeline) {
+    List<TimelineEntry> timeline,
+    Model model) {
 
   public Report {
     expectations = List.copyOf(expectations);
@@ -40,6 +43,38 @@ public record Report(
     criteria = List.copyOf(criteria);
     measures = Collections.unmodifiableMap(new TreeMap<>(measures));
     timeline = List.copyOf(timeline);
+  }
+
+  /** A report of a run under the default model. */
+  public Report(
+      String scenario,
+      long seed,
+      Verdict verdict,
+      String traceHash,
+      long virtualNanos,
+      long events,
+      long queueEvents,
+      List<ExpectationResult> expectations,
+      long violationCount,
+      List<ViolationReport> violations,
+      List<Criterion> criteria,
+      Map<String, Number> measures,
+      List<TimelineEntry> timeline) {
+    this(
+        scenario,
+        seed,
+        verdict,
+        traceHash,
+        virtualNanos,
+        events,
+        queueEvents,
+        expectations,
+        violationCount,
+        violations,
+        criteria,
+        measures,
+        timeline,
+        Model.DEFAULT);
   }
 
   /** Whether the run did what its scenario expects of it. */

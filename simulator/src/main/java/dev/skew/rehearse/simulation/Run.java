@@ -406,7 +406,8 @@ public final class Run implements AutoCloseable {
         violations,
         observers.criteria(!stopped, atNanos, performedIds()),
         measures,
-        timeline.entries(atNanos));
+        timeline.entries(atNanos),
+        scenario.model());
   }
 
   /** How the trace names the commands of an operator, which are counted from 0. */

@@ -42,6 +42,8 @@ final class CheckCommand implements Callable<Integer> {
               + " runbooks. The word rules or scenario may stand before them.")
   private List<Path> files = List.of();
 
+  @Mixin private ModelOption model = new ModelOption();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Option(
@@ -62,7 +64,7 @@ final class CheckCommand implements Callable<Integer> {
     int problems = 0;
     int findings = 0;
     for (Path file : named()) {
-      CheckedFile checked = CheckedFile.check(file, services.parser(), scrapeMillis);
+      CheckedFile checked = CheckedFile.check(file, services.parser(), model.value(), scrapeMillis);
       problems += checked.problems().size();
       findings += checked.findings().size();
       if (format.isJson()) {

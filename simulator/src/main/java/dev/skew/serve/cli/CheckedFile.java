@@ -10,9 +10,11 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.shell.Shell;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What there is to say of a file.
@@ -27,7 +29,8 @@ record CheckedFile(Path file, List<String> problems, List<Finding> findings) {
    *
    * @param scrapeMillis between two samples that rules read
    */
-  static CheckedFile check(Path file, Services.ScenarioParser scenarios, long scrapeMillis) {
+  static CheckedFile check(
+      Path file, Services.ScenarioParser scenarios, @Nullable Model model, long scrapeMillis) {
     try {
       String text = InputFiles.scenarioText(file);
       String name = file.toString();
@@ -40,7 +43,7 @@ record CheckedFile(Path file, List<String> problems, List<Finding> findings) {
         case ROUTING -> Routing.read(name, text);
         case DECISION -> Decision.read(name, text);
         case RUNBOOK -> Runbook.read(name, text, Shell::complaintOn);
-        case SCENARIO -> scenarios.parse(name, text);
+        case SCENARIO -> scenarios.parse(name, text, model);
       }
       return new CheckedFile(file, List.of(), List.of());
     } catch (BadInputException e) {

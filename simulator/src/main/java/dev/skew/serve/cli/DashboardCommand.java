@@ -64,10 +64,14 @@ final class DashboardCommand implements Callable<Integer> {
       throw new BadInputException(
           "--before compares %s, not %s".formatted(String.join(" and ", Trend.DASHBOARDS), name));
     }
-    RunRequest request = run.request(services, console);
+    InputRun input = run.open(services, console);
+    RunRequest request = input.request();
     List<Trend.Run> runs = new ArrayList<>(earlier.live(request, run, services, console));
     Monitoring monitoring = new Monitoring(request, List.of());
-    long atNanos = WhichRun.live(request, monitoring, services, console).virtualNanos();
+    long atNanos =
+        WhichRun.live(request, input.comparing(request, monitoring), services, console)
+            .virtualNanos();
+    boolean diverged = input.reportDivergence(services, console);
 
     long atMillis = monitoring.millisAt(atNanos);
     if (earlier.areNamed()) {
@@ -87,7 +91,7 @@ final class DashboardCommand implements Callable<Integer> {
       }
     }
     console.out().flush();
-    return ExitCode.MET;
+    return diverged || earlier.hasDiverged() ? ExitCode.FAILED : ExitCode.MET;
   }
 
   private List<String> names() throws BadInputException {

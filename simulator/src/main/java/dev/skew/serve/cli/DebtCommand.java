@@ -46,6 +46,8 @@ final class DebtCommand implements Callable<Integer> {
       description = "Run these seeds, two at least; ${DEFAULT-VALUE} unless told.")
   private SeedRange seeds = new SeedRange(1, 10);
 
+  @Mixin private ModelOption model = new ModelOption();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   DebtCommand(Services services, Console console) {
@@ -72,11 +74,14 @@ final class DebtCommand implements Callable<Integer> {
       Decision decision = Decision.read(file.toString(), InputFiles.decisionText(file));
       Path workload = file.resolveSibling(decision.scenario());
       String text = InputFiles.scenarioText(workload);
-      Scenario without = services.parser().parse(workload.toString(), text);
+      Scenario without = services.parser().parse(workload.toString(), text, model.value());
       Scenario with =
           services
               .parser()
-              .parse(workload + " with the decision", decision.applyTo(workload.toString(), text));
+              .parse(
+                  workload + " with the decision",
+                  decision.applyTo(workload.toString(), text),
+                  without.model());
       return Ledger.of(
           decision, without.duration(), tolls("without", without), tolls("with", with));
     } catch (BadFileException e) {

@@ -1,6 +1,5 @@
 package dev.skew.serve.cli;
 
-import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Medal;
@@ -14,6 +13,7 @@ import dev.skew.rehearse.review.ReviewMarkdown;
 import dev.skew.rehearse.review.ReviewPage;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +65,8 @@ final class DrillCommand implements Callable<Integer> {
       description = "What people on call say and do; nothing unless told.")
   private @Nullable Path script;
 
+  @Mixin private ModelOption model = new ModelOption();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Option(
@@ -94,19 +96,20 @@ final class DrillCommand implements Callable<Integer> {
       if (recording != null || script != null) {
         throw new BadInputException("--recording and --script are for a drill without a server");
       }
-      return scenario == null
-          ? remote.takePart(console, format.isJson(), reviewFile)
-          : remote.begin(console, scenario, seed == null ? 1 : seed);
+      if (scenario != null) {
+        return remote.begin(console, scenario, seed == null ? 1 : seed, model.value());
+      }
+      model.requireAbsent();
+      return remote.takePart(console, format.isJson(), reviewFile);
     }
-    RunRequest base = base();
+    InputRun input = input();
+    RunRequest base = input.request();
     DrillScript playbook = playbook(base.scenario());
-    RunProgress progress =
-        new RunProgress(
-            console,
-            base.untilNanos().orElse(base.scenario().duration().toNanos()),
-            services.wallNanos());
-    PlayedDrill drill = PlayedDrill.of(base, playbook, progress);
+    RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
+    RunListener listener = playbook.typed().isEmpty() ? input.comparing(base, progress) : progress;
+    PlayedDrill drill = PlayedDrill.of(base, playbook, listener);
     console.clearLive();
+    boolean diverged = input.reportDivergence(services, console);
     Report report = drill.report();
     Score score = drill.score();
     if (format.isJson()) {
@@ -124,14 +127,18 @@ final class DrillCommand implements Callable<Integer> {
     if (reviewFile != null) {
       write(drill, reviewFile);
     }
-    return score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
+    return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
   }
 
   private void write(PlayedDrill drill, Path file) throws BadInputException {
     boolean tellsWorths = !file.toString().endsWith(".jsonl");
     Review written =
         Review.of(
-            services.runner(), drill.request(), drill.log(), RulePack.standard(), tellsWorths);
+            services.runner(),
+            drill.request(),
+            drill.log(),
+            drill.request().scenario().model().rules(),
+            tellsWorths);
     try {
       Files.writeString(file, text(file, written));
     } catch (IOException e) {
@@ -153,20 +160,21 @@ final class DrillCommand implements Callable<Integer> {
     return name.endsWith(".html") ? ReviewPage.of(written) : ReviewMarkdown.of(written);
   }
 
-  private RunRequest base() throws BadInputException {
+  private InputRun input() throws BadInputException {
     if ((scenario == null) == (recording == null)) {
       throw new BadInputException("say which run: SCENARIO with --seed N, or --recording FILE");
     }
     if (scenario != null) {
-      return RunRequest.of(
-          ScenarioFile.read(scenario, services.parser()).scenario(), seed == null ? 1 : seed);
+      return new InputRun(
+          RunRequest.of(
+              ScenarioFile.read(scenario, services.parser(), model.value()).scenario(),
+              seed == null ? 1 : seed));
     }
     if (seed != null) {
       throw new BadInputException("--seed goes with a scenario; a recording has its own");
     }
-    RecordingFile recorded = RecordingFile.read(Objects.requireNonNull(recording));
-    recorded.sayWhatIsOdd(console, services.version());
-    return recorded.request(services.parser());
+    model.requireAbsent();
+    return RecordingFile.read(Objects.requireNonNull(recording)).open(services, console);
   }
 
   private DrillScript playbook(Scenario played) throws BadInputException {

@@ -25,6 +25,13 @@ final class EarlierRuns {
               + " repeated, the oldest first; for standup and truth-audit.")
   private List<String> runs = List.of();
 
+  private boolean diverged;
+
+  /** Whether the replay of one of the recordings diverged. */
+  boolean hasDiverged() {
+    return diverged;
+  }
+
   boolean areNamed() {
     return !runs.isEmpty();
   }
@@ -33,9 +40,14 @@ final class EarlierRuns {
   List<Trend.Run> live(RunRequest run, WhichRun which, Services services, Console console)
       throws BadInputException {
     List<Trend.Run> lived = new ArrayList<>();
-    for (Map.Entry<String, RunRequest> each : requests(run, which, services, console).entrySet()) {
-      Monitoring monitoring = new Monitoring(each.getValue(), List.of());
-      long atNanos = WhichRun.live(each.getValue(), monitoring, services, console).virtualNanos();
+    for (Map.Entry<String, InputRun> each : requests(run, which, services, console).entrySet()) {
+      InputRun input = each.getValue();
+      RunRequest request = input.request();
+      Monitoring monitoring = new Monitoring(request, List.of());
+      long atNanos =
+          WhichRun.live(request, input.comparing(request, monitoring), services, console)
+              .virtualNanos();
+      diverged |= input.reportDivergence(services, console);
       lived.add(
           new Trend.Run(
               each.getKey(), Trend.figures(monitoring.series(), monitoring.millisAt(atNanos))));
@@ -43,22 +55,22 @@ final class EarlierRuns {
     return lived;
   }
 
-  private Map<String, RunRequest> requests(
+  private Map<String, InputRun> requests(
       RunRequest run, WhichRun which, Services services, Console console) throws BadInputException {
-    Map<String, RunRequest> requests = new LinkedHashMap<>();
+    Map<String, InputRun> requests = new LinkedHashMap<>();
     for (String each : runs) {
       if (each.matches("-?\\d+(\\.\\.-?\\d+)?")) {
         SeedRange seeds = seeds(each);
         for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
           requests.put(
-              "seed " + seed, new RunRequest(run.scenario(), seed, List.of(), run.untilNanos()));
+              "seed " + seed,
+              new InputRun(new RunRequest(run.scenario(), seed, List.of(), run.untilNanos())));
         }
       } else {
         RecordingFile recorded = RecordingFile.read(Path.of(each));
-        recorded.sayWhatIsOdd(console, services.version());
         requests.put(
             String.valueOf(Path.of(each).getFileName()),
-            which.upToItsInstant(recorded.request(services.parser())));
+            which.upToItsInstant(recorded.open(services, console)));
       }
     }
     return requests;

@@ -3,9 +3,9 @@ package dev.skew.serve.cli;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.Fork;
@@ -81,9 +81,10 @@ final class ForkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    RunRequest base = base();
-    List<RuleGroup> rules = alerts ? RulePack.standard() : List.of();
-    RunComparison comparison = compare(base, rules);
+    InputRun input = input();
+    List<RuleGroup> rules = alerts ? input.request().scenario().model().rules() : List.of();
+    RunComparison comparison = compare(input, rules);
+    boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
       new JsonResults(console.out(), "").line(json -> json(json, comparison));
     } else {
@@ -93,20 +94,21 @@ final class ForkCommand implements Callable<Integer> {
       found();
     }
     boolean met = comparison.forked().report().verdict() == Report.Verdict.PASSED;
-    return met ? ExitCode.MET : ExitCode.FAILED;
+    return met && !diverged ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private RunRequest base() throws BadInputException {
+  private InputRun input() throws BadInputException {
     if (!remote.isNamed()) {
-      return source.request(services, console);
+      return source.open(services, console);
     }
     if (source.isNamed()) {
       throw new BadInputException("--server and a run are two sources; give one");
     }
-    RunRequest past =
-        RecordingFile.read(Path.of("the sandbox"), remote.open(System.getenv()).text("/recording"))
-            .request(services.parser());
-    return new RunRequest(past.scenario(), past.seed(), past.commands(), OptionalLong.empty());
+    source.requireNoModel();
+    return RecordingFile.read(
+            Path.of("the sandbox"), remote.open(System.getenv(), console).text("/recording"))
+        .open(services, console)
+        .until(OptionalLong.empty());
   }
 
   /** Has the other future go on beside the first one, for whoever wants to try more. */
@@ -119,7 +121,7 @@ final class ForkCommand implements Callable<Integer> {
     }
     JsonNode made =
         remote
-            .open(System.getenv())
+            .open(System.getenv(), console)
             .post(
                 "/forks",
                 Map.of(
@@ -146,14 +148,21 @@ final class ForkCommand implements Callable<Integer> {
     RunJson.timeline(json, future.report());
   }
 
-  private RunComparison compare(RunRequest base, List<RuleGroup> rules) throws BadInputException {
-    long endNanos = base.untilNanos().orElse(base.scenario().duration().toNanos());
+  private RunComparison compare(InputRun input, List<RuleGroup> rules) throws BadInputException {
+    RunRequest base = input.request();
+    SimulationRunner runner =
+        (request, listener) -> services.runner().run(request, input.comparing(request, listener));
     try {
       Fork fork = Fork.of(base, at.nanos(), with.stream().map(this::command).toList(), without);
-      RunProgress progress = new RunProgress(console, endNanos, services.wallNanos());
-      return new ForkRunner(services.runner(), rules, run -> new Thread(run, "as it was").start())
+      RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
+      return new ForkRunner(runner, rules, run -> new Thread(run, "as it was").start())
           .compare(fork, () -> progress::onCheckpoint);
     } catch (ForkException e) {
+      if (input.isReplayed()) {
+        // A divergence can be the reason why the run ended before the fork.
+        console.clearLive();
+        input.reportDivergence(services, console);
+      }
       throw new BadInputException(e.problems());
     } finally {
       console.clearLive();

@@ -66,21 +66,23 @@ final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
+    boolean diverged = false;
     try {
       Timeline.Found found =
           Timeline.read(file.toString(), InputFiles.timelineText(file), Instant.now());
       found.remarks().forEach(console.err()::println);
       List<Timeline> timelines = chosen(found.incidents());
       if (source.isNamed()) {
-        compare(only(timelines));
+        diverged = compare(only(timelines));
       } else {
+        source.requireNoModel();
         timelines.forEach(this::show);
       }
     } catch (BadFileException e) {
       throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
     }
     console.out().flush();
-    return ExitCode.MET;
+    return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
   private List<Timeline> chosen(List<Timeline> all) throws BadInputException {
@@ -119,17 +121,20 @@ final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private void compare(Timeline timeline) throws BadInputException, BadFileException {
-    RunRequest base = source.request(services, console);
-    RunRequest request = Reenactment.request(file.toString(), timeline, base, begins.nanos());
+  /** Prints the comparison, and returns whether the replay of a recording diverged. */
+  private boolean compare(Timeline timeline) throws BadInputException, BadFileException {
+    InputRun input = source.open(services, console);
+    RunRequest request =
+        Reenactment.request(file.toString(), timeline, input.request(), begins.nanos());
     Monitoring monitoring = new Monitoring(request, request.scenario().model().rules());
-    Report report = WhichRun.live(request, monitoring, services, console);
+    Report report = WhichRun.live(request, input.comparing(request, monitoring), services, console);
     Reenactment both = Reenactment.of(timeline, report, monitoring, begins.nanos());
     if (!format.isJson()) {
       new ImportText(console).write(report, both);
     } else {
       new JsonResults(console.out(), "").line(json -> write(json, report, both));
     }
+    return input.reportDivergence(services, console);
   }
 
   private static void write(JsonGenerator json, Report report, Reenactment both)

@@ -64,7 +64,7 @@ final class MaturityCommand implements Callable<Integer> {
   private JsonNode score() throws BadInputException {
     Path file = answers;
     if (file == null) {
-      return remote.openServer(System.getenv()).get("/api/maturity");
+      return remote.openServer(System.getenv(), console).get("/api/maturity");
     }
     String text = InputFiles.answersText(file);
     Answers read;
@@ -74,7 +74,7 @@ final class MaturityCommand implements Callable<Integer> {
       throw new BadInputException(e.problems().stream().map(Object::toString).toList());
     }
     return remote.isNamed()
-        ? remote.openServer(System.getenv()).put("/api/maturity/answers", text)
+        ? remote.openServer(System.getenv(), console).put("/api/maturity/answers", text)
         : json(Maturity.of(List.of(), read, Instant.EPOCH));
   }
 

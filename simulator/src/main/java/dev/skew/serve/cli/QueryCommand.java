@@ -94,6 +94,8 @@ final class QueryCommand implements Callable<Integer> {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
+  private boolean diverged;
+
   QueryCommand(Services services, Console console) {
     this.services = services;
     this.console = console;
@@ -103,6 +105,9 @@ final class QueryCommand implements Callable<Integer> {
   public Integer call() throws BadInputException {
     requireOneForm();
     List<String> asked = asked();
+    if (remote.isNamed() || openMetrics != null) {
+      run.requireNoModel();
+    }
     if (remote.isNamed()) {
       return askServer(asked);
     }
@@ -120,7 +125,10 @@ final class QueryCommand implements Callable<Integer> {
       }
     }
     console.out().flush();
-    return refused == 0 ? ExitCode.MET : ExitCode.BAD_INPUT;
+    if (refused > 0) {
+      return ExitCode.BAD_INPUT;
+    }
+    return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
   /** By the sandbox's own clock, as it is with every other source. */
@@ -128,7 +136,7 @@ final class QueryCommand implements Callable<Integer> {
     if (run.isNamed() || openMetrics != null) {
       throw new BadInputException("--server and a run are two sources; give one");
     }
-    RemoteSandbox sandbox = remote.open(System.getenv());
+    RemoteSandbox sandbox = remote.open(System.getenv(), console);
     QueryAnswers answers = answers();
     for (String each : asked) {
       StringBuilder path = new StringBuilder("/prometheus-virtual/api/v1/");
@@ -207,9 +215,13 @@ final class QueryCommand implements Callable<Integer> {
 
   /** Lives through a run once more, and scrapes it this time. */
   private Telemetry scraped() throws BadInputException {
-    RunRequest request = run.request(services, console);
+    InputRun input = run.open(services, console);
+    RunRequest request = input.request();
     Monitoring monitoring = new Monitoring(request, List.of());
-    long endNanos = WhichRun.live(request, monitoring, services, console).virtualNanos();
+    long endNanos =
+        WhichRun.live(request, input.comparing(request, monitoring), services, console)
+            .virtualNanos();
+    diverged = input.reportDivergence(services, console);
     return new Telemetry(
         monitoring.series(), monitoring.millisAt(0), monitoring.millisAt(endNanos));
   }

@@ -67,8 +67,14 @@ record RecordingFile(Path file, Recording recording) {
   /** What has the same history again, as far as the recording is whole. */
   RunRequest request(Services.ScenarioParser parser) throws BadInputException {
     String name = file + " (" + recording.scenarioFile() + ")";
-    Scenario scenario = parser.parse(name, recording.scenarioText());
+    Scenario scenario = parser.parse(name, recording.scenarioText(), recording.model());
     return new RunRequest(scenario, recording.seed(), recording.commands(), untilNanos());
+  }
+
+  /** The recorded run with its checkpoints. Warns about a cut file or another version. */
+  InputRun open(Services services, Console console) throws BadInputException {
+    sayWhatIsOdd(console, services.version());
+    return new InputRun(file.toString(), request(services.parser()), recording.checkpoints());
   }
 
   /** A cut recording is good up to its last checkpoint; a whole one to where its run ended. */

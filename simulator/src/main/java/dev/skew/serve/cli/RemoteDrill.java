@@ -1,6 +1,7 @@
 package dev.skew.serve.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.Console.Paint;
 import dev.skew.serve.result.Words;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +42,18 @@ final class RemoteDrill {
    *
    * @param scenario a file of this machine, or a name that the server knows
    */
-  int begin(Console console, Path scenario, long seed) throws BadInputException {
+  int begin(Console console, Path scenario, long seed, @Nullable Model model)
+      throws BadInputException {
     if (claim != null || hint) {
       throw new BadInputException("a drill that begins has nothing to claim; leave SCENARIO out");
     }
     String text = Files.exists(scenario) ? InputFiles.scenarioText(scenario) : scenario.toString();
-    RemoteSandbox server = remote.openServer(System.getenv());
-    JsonNode made =
-        server.post("/api/sandboxes", Map.of("scenario", text, "seed", seed, "drill", true));
+    RemoteSandbox server = remote.openServer(System.getenv(), console);
+    Map<String, Object> body = new HashMap<>(Map.of("scenario", text, "seed", seed, "drill", true));
+    if (model != null) {
+      body.put("model", model.number());
+    }
+    JsonNode made = server.post("/api/sandboxes", body);
     String id = made.path("id").asText();
     String where =
         "--server "
@@ -78,7 +84,7 @@ final class RemoteDrill {
    * @param report where to write what is read afterwards
    */
   int takePart(Console console, boolean isJson, @Nullable Path report) throws BadInputException {
-    RemoteSandbox sandbox = remote.open(System.getenv());
+    RemoteSandbox sandbox = remote.open(System.getenv(), console);
     String who = System.getenv().getOrDefault("USER", "");
     JsonNode answer;
     String told;

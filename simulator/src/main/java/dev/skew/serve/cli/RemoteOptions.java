@@ -27,20 +27,23 @@ final class RemoteOptions {
   @Option(names = "--token", description = "What lets you in there; SKEW_TOKEN.")
   private @Nullable String token;
 
+  private boolean diverged;
+
   /** Whether somebody means a server. */
   boolean isNamed() {
     return server != null || sandbox != null;
   }
 
   /** The sandbox that is meant. */
-  RemoteSandbox open(Map<String, String> environment) throws BadInputException {
+  RemoteSandbox open(Map<String, String> environment, Console console) throws BadInputException {
     String id = sandbox == null ? environment.get("SKEW_SANDBOX") : sandbox;
-    RemoteSandbox whole = openServer(environment);
+    RemoteSandbox whole = openServer(environment, console);
     return whole.inside(id == null ? only(whole) : id);
   }
 
   /** The server alone, for what is about no sandbox. */
-  RemoteSandbox openServer(Map<String, String> environment) throws BadInputException {
+  RemoteSandbox openServer(Map<String, String> environment, Console console)
+      throws BadInputException {
     URI address = server;
     if (address == null) {
       address = URI.create(environment.getOrDefault("SKEW_SERVER", USUAL_SERVER));
@@ -49,7 +52,19 @@ final class RemoteOptions {
       throw new BadInputException("--server is a URL such as " + USUAL_SERVER + ", got " + address);
     }
     String shown = token == null ? environment.getOrDefault("SKEW_TOKEN", "") : token;
-    return new RemoteSandbox(address, shown, "");
+    return new RemoteSandbox(address, shown, "", text -> warnOnce(text, console));
+  }
+
+  private void warnOnce(String divergence, Console console) {
+    if (!diverged) {
+      console.err().println("warning: " + divergence);
+    }
+    diverged = true;
+  }
+
+  /** Whether the server has reported that the sandbox diverged from its stored history. */
+  boolean hasDiverged() {
+    return diverged;
   }
 
   private static String only(RemoteSandbox server) throws BadInputException {

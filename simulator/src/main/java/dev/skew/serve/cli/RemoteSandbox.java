@@ -14,20 +14,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Asks a server.
  *
  * @param token empty for none
  * @param base what stands before the paths that are asked for
+ * @param onDivergence receives the divergence header of each response that has one
  */
-record RemoteSandbox(URI server, String token, String base) {
+record RemoteSandbox(URI server, String token, String base, Consumer<String> onDivergence) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   RemoteSandbox inside(String id) {
-    return new RemoteSandbox(server, token, "/api/sandboxes/" + id);
+    return new RemoteSandbox(server, token, "/api/sandboxes/" + id, onDivergence);
   }
 
   JsonNode get(String path) throws BadInputException {
@@ -76,6 +78,7 @@ record RemoteSandbox(URI server, String token, String base) {
     try {
       HttpResponse<String> response =
           HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+      response.headers().firstValue("X-Skew-Divergence").ifPresent(onDivergence);
       if (response.statusCode() >= 400) {
         throw new BadInputException(reasons(response.statusCode(), read(response.body())));
       }

@@ -7,6 +7,7 @@ import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
+import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -19,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * The alert rules that watch a run.
  *
  * @param named by the user; none where the shipped ones are meant
+ * @param model provides the built-in rules
  */
-record RuleFiles(List<Path> named, List<RuleGroup> groups) {
+record RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
 
-  static final RuleFiles NONE = new RuleFiles(List.of(), List.of());
+  static final RuleFiles NONE = new RuleFiles(List.of(), List.of(), Model.DEFAULT);
 
-  static RuleFiles read(List<Path> named) throws BadInputException {
+  static RuleFiles read(List<Path> named, Model model) throws BadInputException {
     if (named.isEmpty()) {
-      return new RuleFiles(named, RulePack.standard());
+      return new RuleFiles(named, model.rules(), model);
     }
     List<RuleGroup> groups = new ArrayList<>();
     for (Path file : named) {
@@ -37,7 +39,7 @@ record RuleFiles(List<Path> named, List<RuleGroup> groups) {
         throw new BadInputException(e.problems().stream().map(Object::toString).toList());
       }
     }
-    return new RuleFiles(named, groups);
+    return new RuleFiles(named, groups, model);
   }
 
   /** Who is told of alerts: as a configuration has it, or as usual where none is named. */
@@ -66,7 +68,7 @@ record RuleFiles(List<Path> named, List<RuleGroup> groups) {
       String stem = String.valueOf(target.getFileName()).replaceFirst("(\\.tests)?\\.ya?ml$", "");
       for (RulePack pack : RulePack.standardPacks()) {
         Path copy = target.resolveSibling(stem + "." + pack.fileName());
-        Files.writeString(copy, pack.text());
+        Files.writeString(copy, model.ruleText(pack));
         files.add(String.valueOf(copy.getFileName()));
       }
     }

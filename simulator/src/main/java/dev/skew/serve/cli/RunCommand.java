@@ -74,6 +74,8 @@ final class RunCommand implements Callable<Integer> {
       description = "Stop at this virtual instant, such as 90s or 5m, instead of at the end.")
   private @Nullable Until until;
 
+  @Mixin private ModelOption model = new ModelOption();
+
   @Mixin private Watching watching = new Watching();
 
   RunCommand(Services services, Console console) {
@@ -117,7 +119,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private ScenarioFile readScenario() throws BadInputException {
-    ScenarioFile file = ScenarioFile.read(scenario, services.parser());
+    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }
@@ -194,6 +196,7 @@ final class RunCommand implements Callable<Integer> {
     return services.program()
         + " run "
         + Words.quoted(scenario.toString())
+        + model.argument()
         + watching.judges()
         + (until == null ? "" : " --until " + until)
         + " --seed";

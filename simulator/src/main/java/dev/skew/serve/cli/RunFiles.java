@@ -61,7 +61,8 @@ final class RunFiles implements Closeable {
               request.commands(),
               request.untilNanos(),
               List.of(),
-              Optional.empty()));
+              Optional.empty(),
+              request.scenario().model()));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A whole run that already has its history: of a scenario and a seed, or of a recording. */
@@ -16,6 +17,8 @@ final class RunSource {
       paramLabel = "N",
       description = "The seed of the scenario's run; 1 unless told.")
   private @Nullable Long seed;
+
+  @Mixin private ModelOption model = new ModelOption();
 
   /** Where it comes from. */
   static final class Source {
@@ -35,22 +38,28 @@ final class RunSource {
     return source.recording != null || source.scenario != null;
   }
 
-  RunRequest request(Services services, Console console) throws BadInputException {
+  /** Rejects {@code --model} when the command reads another source. */
+  void requireNoModel() throws BadInputException {
+    model.requireAbsent();
+  }
+
+  InputRun open(Services services, Console console) throws BadInputException {
     Path recording = source.recording;
     if (recording != null) {
       if (seed != null) {
         throw new BadInputException("--seed goes with --scenario; a recording has its own");
       }
-      RecordingFile recorded = RecordingFile.read(recording);
-      recorded.sayWhatIsOdd(console, services.version());
-      return recorded.request(services.parser());
+      model.requireAbsent();
+      return RecordingFile.read(recording).open(services, console);
     }
     Path file = source.scenario;
     if (file == null) {
       throw new BadInputException(
           "say which run: --scenario FILE with --seed N, or --recording FILE");
     }
-    return RunRequest.of(
-        ScenarioFile.read(file, services.parser()).scenario(), seed == null ? 1 : seed);
+    return new InputRun(
+        RunRequest.of(
+            ScenarioFile.read(file, services.parser(), model.value()).scenario(),
+            seed == null ? 1 : seed));
   }
 }

@@ -103,6 +103,8 @@ final class SearchCommand implements Callable<Integer> {
       description = "Write the scenarios there instead of printing them.")
   private @Nullable Path out;
 
+  @Mixin private ModelOption model = new ModelOption();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   SearchCommand(Services services, Console console) {
@@ -118,7 +120,7 @@ final class SearchCommand implements Callable<Integer> {
     if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
       throw new BadInputException("--jobs must lie in 1..%d, got %d".formatted(JOBS_MAX, jobs));
     }
-    ScenarioFile file = ScenarioFile.read(scenario, services.parser());
+    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
     SearchRequest request = request(file);
     if (out != null) {
       createFolder(out);
@@ -161,7 +163,7 @@ final class SearchCommand implements Callable<Integer> {
         file.file().toString(),
         file.text(),
         wanted,
-        isWatched ? RuleFiles.read(rules).groups() : List.of(),
+        isWatched ? RuleFiles.read(rules, file.scenario().model()).groups() : List.of(),
         rules.isEmpty()
             ? "the shipped rules"
             : rules.stream()

@@ -2,10 +2,12 @@ package dev.skew.serve.cli;
 
 import dev.skew.rehearse.fidelity.FidelityReport;
 import dev.skew.rehearse.fidelity.RecordingFolder;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the commands stand on.
@@ -30,9 +32,10 @@ record Services(
      * Understands a scenario.
      *
      * @param file its name, for messages
+     * @param model overrides the file's own; null for no override
      * @throws BadInputException with everything that is wrong with it
      */
-    Scenario parse(String file, String text) throws BadInputException;
+    Scenario parse(String file, String text, @Nullable Model model) throws BadInputException;
   }
 
   /** Repeats recorded experiments on simulated clusters. */

@@ -3,12 +3,16 @@ package dev.skew.serve.cli;
 import dev.skew.rehearse.shell.Desk;
 import dev.skew.rehearse.shell.Shell;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,6 +89,17 @@ final class ShellCommand implements Callable<Integer> {
     }
   }
 
+  /** Tracks how far a session has advanced the run. */
+  private static final class LastCheckpoint implements RunListener {
+
+    private long atNanos;
+
+    @Override
+    public void onCheckpoint(Checkpoint checkpoint) {
+      atNanos = checkpoint.atNanos();
+    }
+  }
+
   ShellCommand(Services services, Console console) {
     this.services = services;
     this.console = console;
@@ -93,15 +108,27 @@ final class ShellCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException, IOException {
     if (remote.isNamed()) {
-      return sitDown(new RemoteShell(remote.open(System.getenv())), "Type help, or exit.\n");
+      source.requireNoModel();
+      return sitDown(
+          new RemoteShell(remote.open(System.getenv(), console)), "Type help, or exit.\n");
     }
-    RunRequest request = source.request(services, console);
+    InputRun input = source.open(services, console);
+    RunRequest request = input.request();
     at.requireWithin(request.scenario().duration(), "--at");
     RunProgress progress = new RunProgress(console, at.nanos(), services.wallNanos());
-    try (Desk desk = new Desk(request, at.nanos(), RunbookFiles.read(runbooks), progress)) {
+    InputRun past = input.until(OptionalLong.of(Math.min(at.nanos(), input.endNanos())));
+    LastCheckpoint last = new LastCheckpoint();
+    RunListener listener = past.comparing(past.request(), new Listeners(List.of(progress, last)));
+    try (Desk desk = new Desk(request, at.nanos(), RunbookFiles.read(runbooks), listener)) {
       console.clearLive();
+      boolean diverged = past.reportDivergence(services, console);
       String when = Quantities.duration(at.sinceStart());
-      return sitDown(new AtDesk(desk), when + " into the run. Type help, or exit.\n");
+      int exitCode = sitDown(new AtDesk(desk), when + " into the run. Type help, or exit.\n");
+      if (!diverged && last.atNanos > past.endNanos()) {
+        // Typed commands may have changed the run, so the time since --at needs its own replay.
+        diverged = input.until(OptionalLong.of(last.atNanos)).reportDivergence(services, console);
+      }
+      return diverged ? ExitCode.FAILED : exitCode;
     }
   }
 

@@ -80,9 +80,11 @@ final class SqlCommand implements Callable<Integer> {
     if (remote.isNamed()) {
       return askServer(question);
     }
-    RunRequest request = run.request(services, console);
+    InputRun input = run.open(services, console);
+    RunRequest request = input.request();
     SiteRecorder recorder = new SiteRecorder(request.scenario());
-    WhichRun.live(request, recorder, services, console);
+    WhichRun.live(request, input.comparing(request, recorder), services, console);
+    boolean diverged = input.reportDivergence(services, console);
 
     try (SqlDatabase database =
         new SqlDatabase(
@@ -94,7 +96,7 @@ final class SqlCommand implements Callable<Integer> {
     } catch (SqlQueryException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
-    return ExitCode.MET;
+    return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
   private Integer askServer(String question) throws BadInputException {
@@ -102,8 +104,11 @@ final class SqlCommand implements Callable<Integer> {
       throw new BadInputException(
           (run.isNamed() ? "a run" : "--export") + " does not go with --server; leave one out");
     }
+    run.requireNoModel();
     JsonNode answer =
-        remote.open(System.getenv()).post("/sql", Map.of("query", question, "values", values));
+        remote
+            .open(System.getenv(), console)
+            .post("/sql", Map.of("query", question, "values", values));
     new SqlResults(console).write(SqlJson.read(answer), format);
     return ExitCode.MET;
   }

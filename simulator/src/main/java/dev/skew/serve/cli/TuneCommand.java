@@ -24,6 +24,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -128,6 +129,8 @@ final class TuneCommand implements Callable<Integer> {
       description = "The report as text, json, html or junit; ${DEFAULT-VALUE} unless told.")
   private TuneFormat format = TuneFormat.TEXT;
 
+  @Mixin private ModelOption model = new ModelOption();
+
   TuneCommand(Services services, Console console) {
     this.services = services;
     this.console = console;
@@ -158,7 +161,9 @@ final class TuneCommand implements Callable<Integer> {
             ? Optional.empty()
             : Optional.of(book(read(against, InputFiles.ruleText(against)), whoIsTold));
     Rehearsal rehearsal =
-        new Rehearsal(services.runner(), ScenarioFile.read(scenario, services.parser()).scenario());
+        new Rehearsal(
+            services.runner(),
+            ScenarioFile.read(scenario, services.parser(), model.value()).scenario());
     if (rehearsal.faults().isEmpty()) {
       throw new BadInputException(
           scenario + ": has no fault in its timeline, so that there is nothing to find");
@@ -169,7 +174,11 @@ final class TuneCommand implements Callable<Integer> {
     format.write(report, console);
     writeFiles(report, text);
     if (target != null) {
-      target.write(tuning, rehearsal, new RuleFiles(List.of(rules), file.groups()), console);
+      target.write(
+          tuning,
+          rehearsal,
+          new RuleFiles(List.of(rules), file.groups(), rehearsal.scenario().model()),
+          console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }
@@ -206,11 +215,12 @@ final class TuneCommand implements Callable<Integer> {
         .out()
         .printf(
             "%nThe better rules are in %s. To check them on fresh seeds:%n"
-                + "  ./skew tune %s --against %s --scenario %s --seeds %d..%d%n",
+                + "  ./skew tune %s --against %s --scenario %s%s --seeds %d..%d%n",
             file,
             Words.quoted(file.toString()),
             Words.quoted(rules.toString()),
             Words.quoted(scenario.toString()),
+            model.argument(),
             seeds.last() + 1,
             seeds.last() + seeds.count());
   }

@@ -37,7 +37,7 @@ final class WarmUpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    ScenarioFile file = ScenarioFile.read(scenario, services.parser());
+    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), null);
     RunRequest request =
         new RunRequest(file.scenario(), 1, List.of(), OptionalLong.of(UNTIL_NANOS));
     FinishedRun run = new FinishedRun(services.runner().run(request, RunListener.NONE), 1);
@@ -58,7 +58,7 @@ final class WarmUpCommand implements Callable<Integer> {
           Server.start(ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()), "")
               .toCompletableFuture()
               .join();
-      RemoteSandbox remote = new RemoteSandbox(server.uri(), "", "");
+      RemoteSandbox remote = new RemoteSandbox(server.uri(), "", "", divergence -> {});
       String id = remote.post("/api/sandboxes", Map.of("scenario", scenario)).path("id").asText();
       remote.inside(id).get("/prometheus/api/v1/query?query=up");
       server.stop();

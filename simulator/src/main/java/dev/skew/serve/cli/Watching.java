@@ -63,7 +63,7 @@ final class Watching {
     }
     whoIsTold = RuleFiles.routing(routing);
     if (alerts) {
-      watchedBy = RuleFiles.read(rules);
+      watchedBy = RuleFiles.read(rules, request.scenario().model());
     }
     return option().isEmpty()
         ? Optional.empty()
@@ -79,7 +79,7 @@ final class Watching {
       throw new BadInputException(
           "--rules is for --alerts, or for a scenario that expects alerts; add either");
     }
-    List<RuleGroup> groups = RuleFiles.read(rules).groups();
+    List<RuleGroup> groups = RuleFiles.read(rules, scenario.model()).groups();
     return new RunListener() {
       @Override
       public List<RuleGroup> ruleGroups() {

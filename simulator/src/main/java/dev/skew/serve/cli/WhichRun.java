@@ -28,18 +28,22 @@ final class WhichRun {
     return source.isNamed();
   }
 
-  RunRequest request(Services services, Console console) throws BadInputException {
-    return upToItsInstant(source.request(services, console));
+  /** Rejects {@code --model} when the command reads another source. */
+  void requireNoModel() throws BadInputException {
+    source.requireNoModel();
+  }
+
+  InputRun open(Services services, Console console) throws BadInputException {
+    return upToItsInstant(source.open(services, console));
   }
 
   /** Another run, as far as this one is looked at. */
-  RunRequest upToItsInstant(RunRequest whole) throws BadInputException {
+  InputRun upToItsInstant(InputRun whole) throws BadInputException {
     if (at == null) {
       return whole;
     }
-    at.requireWithin(whole.scenario().duration(), "--at");
-    return new RunRequest(
-        whole.scenario(), whole.seed(), whole.commands(), OptionalLong.of(at.nanos()));
+    at.requireWithin(whole.request().scenario().duration(), "--at");
+    return whole.until(OptionalLong.of(at.nanos()));
   }
 
   /** Lives through a run while somebody listens, and shows how far it is. */

@@ -4,12 +4,14 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.fidelity.FidelityReport;
 import dev.skew.rehearse.fidelity.RecordingFolder;
 import dev.skew.rehearse.fidelity.SimulatedExperiments;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The parts that the commands stand on, put together by hand. */
 final class Wiring {
@@ -25,9 +27,9 @@ final class Wiring {
     return SimulatedExperiments.study(seeds, jobs, progress).run(folder);
   }
 
-  static Scenario parse(String file, String text) throws BadInputException {
+  static Scenario parse(String file, String text, @Nullable Model model) throws BadInputException {
     try {
-      return ScenarioReader.read(file, text);
+      return ScenarioReader.read(file, text, model);
     } catch (ScenarioException e) {
       throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
     }

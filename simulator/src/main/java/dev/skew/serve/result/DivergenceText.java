@@ -7,6 +7,12 @@ public final class DivergenceText {
 
   private DivergenceText() {}
 
+  /** A sentence about a stored checkpoint that lies after the end of the replay. */
+  public static String notReached(Checkpoint recorded) {
+    return "replay diverged at %s: the replay ended before this checkpoint"
+        .formatted(Words.clock(recorded.atNanos()));
+  }
+
   /** A sentence about the first pair of checkpoints that differ. */
   public static String of(Checkpoint recorded, Checkpoint replayed) {
     return "replay diverged at %s: expected hash %s after %s, got %s after %s"

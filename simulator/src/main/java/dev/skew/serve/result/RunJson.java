@@ -27,6 +27,7 @@ public final class RunJson {
       throws IOException {
     json.writeStringField("scenario", report.scenario());
     json.writeNumberField("seed", report.seed());
+    json.writeNumberField("model", report.model().number());
     json.writeStringField("verdict", report.verdict().name().toLowerCase(Locale.ROOT));
     json.writeStringField("traceHash", report.traceHash());
     json.writeNumberField("virtualSeconds", JsonNumbers.seconds(report.virtualNanos()));

@@ -24,6 +24,14 @@ class CommandReferenceTest {
       What `--help` prints, of every command. Scenarios are explained in
       [scenarios/README.md](../scenarios/README.md), the commands of their timelines in
       [faults.md](faults.md).
+
+      `--model N` selects the version of the simulation model and overrides the scenario's `model`
+      key. A recording or an existing sandbox has its own model and does not accept the option.
+
+      `query`, `sql`, `dashboard`, `fork`, `drill`, `shell` and `import` compare a recording's
+      checkpoints as far as they simulate it. If the replay diverges, they print their answer, report
+      the first differing checkpoint on standard error and exit with code 1. With `--server`, a
+      diverged sandbox causes a warning on standard error, and `fork` also exits with code 1.
       """;
 
   private static final List<String> COMMANDS =

@@ -48,7 +48,7 @@ class RemoteCommandsTest {
             .toCompletableFuture()
             .join();
     address = server.uri().toString();
-    RemoteSandbox remote = new RemoteSandbox(server.uri(), "", "");
+    RemoteSandbox remote = new RemoteSandbox(server.uri(), "", "", divergence -> {});
     id =
         remote.post("/api/sandboxes", Map.of("scenario", SCENARIO, "speed", 0)).path("id").asText();
     RemoteSandbox sandbox = remote.inside(id);

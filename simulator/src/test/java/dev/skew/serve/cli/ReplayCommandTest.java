@@ -117,7 +117,7 @@ class ReplayCommandTest {
   @Test
   void refusesAnotherFormatAndWhatIsNoRecording() throws IOException {
     String text = Files.readString(recording);
-    Files.writeString(recording, text.replace("\"skew-recording\":1", "\"skew-recording\":9"));
+    Files.writeString(recording, text.replace("\"skew-recording\":2", "\"skew-recording\":9"));
     Answer later = terminal.type("replay", recording.toString());
     Answer other = terminal.type("replay", FakeWorld.scenarioIn(folder).toString());
 

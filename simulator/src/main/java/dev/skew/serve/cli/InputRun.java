@@ -1,0 +1,100 @@
+package dev.skew.serve.cli;
+
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.ReplayComparison;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.result.DivergenceText;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The run that a command works on, and its comparison with the recording that it came from. */
+final class InputRun {
+
+  private final String name;
+  private final RunRequest request;
+  private final List<Checkpoint> expected;
+  private final ReplayComparison comparison;
+  private final AtomicBoolean replayed = new AtomicBoolean();
+
+  /** A run of a scenario file, which cannot diverge. */
+  InputRun(RunRequest request) {
+    this("", request, List.of());
+  }
+
+  /** A recorded run. Messages refer to it by {@code name}. */
+  InputRun(String name, RunRequest request, List<Checkpoint> expected) {
+    this.name = name;
+    this.request = request;
+    this.expected = expected;
+    this.comparison = new ReplayComparison(expected);
+  }
+
+  RunRequest request() {
+    return request;
+  }
+
+  long endNanos() {
+    return request.untilNanos().orElse(request.scenario().duration().toNanos());
+  }
+
+  /** The same run with another end, which is that of the scenario if empty. */
+  InputRun until(OptionalLong untilNanos) {
+    long newEndNanos = untilNanos.orElse(request.scenario().duration().toNanos());
+    return new InputRun(
+        name,
+        new RunRequest(request.scenario(), request.seed(), request.commands(), untilNanos),
+        newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos));
+  }
+
+  /** A run has a checkpoint at each whole second, and one at its end that other runs lack. */
+  private List<Checkpoint> checkpointsUntil(long newEndNanos) {
+    long commonNanos = Math.min(newEndNanos, endNanos());
+    int count = (int) expected.stream().filter(each -> each.atNanos() < commonNanos).count();
+    if (commonNanos % Checkpoint.INTERVAL_NANOS == 0
+        && count < expected.size()
+        && expected.get(count).atNanos() == commonNanos) {
+      count++;
+    }
+    return expected.subList(0, count);
+  }
+
+  /** Adds the comparison to the listener of a simulation, if that replays this run unchanged. */
+  RunListener comparing(RunRequest simulated, RunListener listener) {
+    return !expected.isEmpty() && simulated.equals(request) && replayed.compareAndSet(false, true)
+        ? new Listeners(List.of(listener, comparison))
+        : listener;
+  }
+
+  /** Whether the comparison has been added to a simulation. */
+  boolean isReplayed() {
+    return replayed.get();
+  }
+
+  /**
+   * Prints the first differing checkpoint on standard error. Replays the recording first if the
+   * command has only simulated a modified run.
+   *
+   * @return whether the replay diverged
+   */
+  boolean reportDivergence(Services services, Console console) {
+    if (!expected.isEmpty() && !isReplayed()) {
+      RunProgress progress = new RunProgress(console, endNanos(), services.wallNanos());
+      services.runner().run(request, comparing(request, progress));
+      console.clearLive();
+    }
+    if (comparison.isEqual()) {
+      return false;
+    }
+    String text =
+        comparison
+            .difference()
+            .map(first -> DivergenceText.of(first.recorded(), first.replayed()))
+            .orElseGet(
+                () -> DivergenceText.notReached(expected.get(comparison.equalCheckpoints())));
+    console.err().println(name + ": " + text);
+    return true;
+  }
+}

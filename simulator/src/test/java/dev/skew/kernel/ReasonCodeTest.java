@@ -1,0 +1,69 @@
+package dev.skew.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.scenario.Model;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+
+class ReasonCodeTest {
+
+  /** By name, because the enums are package-private. */
+  private static final List<String> ENUMS =
+      List.of(
+          "dev.skew.world.fault.Refusal",
+          "dev.skew.world.quorum.StoreError",
+          "dev.skew.world.replica.SwitchoverError",
+          "dev.skew.rehearse.simulation.OperatorReply");
+
+  private record Code(String name, String template) implements ReasonCode {}
+
+  private record Refused(Reason reason) implements TraceEvent {
+    @Override
+    public String kind() {
+      return "refused";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.putReason("reason", reason);
+    }
+  }
+
+  @Test
+  void codesAreUniqueAndIncludeEveryReleasedOne() throws IOException, ClassNotFoundException {
+    List<String> codes = new ArrayList<>();
+    for (String type : ENUMS) {
+      for (Object constant : Class.forName(type).getEnumConstants()) {
+        codes.add(((ReasonCode) constant).name());
+      }
+    }
+    Properties released = new Properties();
+    try (InputStream in = ReasonCode.class.getResourceAsStream("/models/1/reasons.properties")) {
+      released.load(in);
+    }
+
+    assertThat(released).isNotEmpty();
+    assertThat(codes).doesNotHaveDuplicates().containsAll(released.stringPropertyNames());
+  }
+
+  @Test
+  void theHashDependsOnTheCodeAndNotOnTheWording() {
+    for (Model model : Model.values()) {
+      assertThat(hash(model, new Code("MEMBER_DOWN", "{0} is down")))
+          .as("%s", model)
+          .isEqualTo(hash(model, new Code("MEMBER_DOWN", "cannot reach {0}")))
+          .isNotEqualTo(hash(model, new Code("LAST_VOTER", "{0} is down")));
+    }
+  }
+
+  private static String hash(Model model, ReasonCode code) {
+    Trace trace = new Trace(new EventQueue(), model.hashing());
+    trace.record(new Refused(code.with("etcd-1")));
+    return trace.hash();
+  }
+}
