@@ -31,6 +31,11 @@ final class Catalog {
     }
   }
 
+  /** A path with forward slashes on every platform. */
+  static String name(Path file) {
+    return file.toString().replace('\\', '/');
+  }
+
   static Scenario read(Path file) {
     try {
       return ScenarioReader.read(root().resolve(file));

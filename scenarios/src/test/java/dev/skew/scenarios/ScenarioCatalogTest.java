@@ -2,76 +2,87 @@ package dev.skew.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
-import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.scenarios.PinnedRun.Length;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Every scenario is its own test: what it expects of every seed must hold in the first few, what it
- * expects of some seed must come true in one of the first 200.
- */
+/** Every built-in scenario meets its expectations and gives its pinned trace hash. */
 class ScenarioCatalogTest {
 
-  /** How many seeds each scenario is held to; {@code -Dskew.seeds=200} for the whole of it. */
-  private static final int SEEDS = Integer.getInteger("skew.seeds", 3);
+  /** Seeds from 1 to this number run at full length, in addition to the pinned ones. */
+  private static final int SEEDS = Integer.getInteger("skew.seeds", PinnedRun.SOAK ? 3 : 0);
 
-  private static final int SEEDS_FOR_LUCK = 200;
+  private static final String REMEDY =
+      "if the change is intended, regenerate with -Dskew.pin (see CONTRIBUTING.md)";
+
+  @BeforeAll
+  static void regenerateOnRequest() throws IOException {
+    if (Boolean.getBoolean("skew.pin")) {
+      PinGenerator.regenerate();
+    }
+  }
 
   @Test
-  void thereAreScenarios() throws IOException {
-    assertThat(Catalog.files()).isNotEmpty();
+  void everyScenarioIsPinnedAtFullLength() throws IOException {
+    assertThat(PinnedRun.readAll(Model.DEFAULT))
+        .filteredOn(pin -> pin.length() == Length.FULL)
+        .extracting(PinnedRun::file)
+        .as(REMEDY)
+        .isNotEmpty()
+        .hasSameElementsAs(Catalog.files().stream().map(Catalog::name).toList());
   }
 
   @TestFactory
   @Execution(ExecutionMode.CONCURRENT)
-  Stream<DynamicTest> everyScenarioMeetsItsExpectations() throws IOException {
+  Stream<DynamicTest> everyScenarioMeetsItsExpectationsAndPinnedHash() throws IOException {
+    List<PinnedRun> pins = PinnedRun.readAll(Model.DEFAULT);
     return Catalog.files().stream()
-        .map(file -> DynamicTest.dynamicTest(file.toString(), () -> holdToItsExpectations(file)));
+        .map(file -> DynamicTest.dynamicTest(file.toString(), () -> verify(file, pins)));
   }
 
-  private static void holdToItsExpectations(Path file) {
+  private static void verify(Path file, List<PinnedRun> allPins) {
     Scenario scenario = Catalog.read(file);
-    List<String> failures = new ArrayList<>();
-    Set<String> hopedFor = new TreeSet<>();
-    Set<String> cameTrue = new TreeSet<>();
+    Length length = SEEDS > 0 ? Length.FULL : Length.byDefault(scenario);
+    String name = Catalog.name(file);
+    List<PinnedRun> pins =
+        allPins.stream().filter(pin -> pin.file().equals(name) && pin.length() == length).toList();
+    List<Long> pinnedSeeds = pins.stream().map(PinnedRun::seed).toList();
 
-    for (long seed = 1; isWanted(seed, hopedFor, cameTrue); seed++) {
-      Report report = new Simulation().run(RunRequest.of(scenario, seed), RunListener.NONE);
-      for (ExpectationResult each : report.expectations()) {
-        if (each.scope() == Scope.SOME_SEED) {
-          (each.met() ? cameTrue : hopedFor).add(each.what());
-        }
-      }
-      if (report.verdict() == Report.Verdict.FAILED) {
-        failures.add(inWords(file, report));
-      }
+    List<Report> pinned =
+        pinnedSeeds.stream().map(seed -> length.run(scenario, seed, List.of())).toList();
+    Stream<Report> additional =
+        LongStream.rangeClosed(1, SEEDS)
+            .filter(seed -> !pinnedSeeds.contains(seed))
+            .mapToObj(seed -> length.run(scenario, seed, List.of()));
+
+    assertThat(
+            Stream.concat(pinned.stream(), additional)
+                .filter(report -> report.verdict() == Report.Verdict.FAILED)
+                .map(report -> inWords(file, report)))
+        .isEmpty();
+    assertThat(pinned.stream().map(report -> PinnedRun.of(name, length, report)))
+        .as("trace hash of %s; %s", name, REMEDY)
+        .isNotEmpty()
+        .containsExactlyElementsOf(pins);
+    if (length == Length.FULL) {
+      assertThat(PinGenerator.unmet(pinned))
+          .as("expectations of %s that no pinned seed meets", name)
+          .isEmpty();
     }
-
-    hopedFor.removeAll(cameTrue);
-    assertThat(failures).isEmpty();
-    assertThat(hopedFor).as("what comes true in none of the seeds").isEmpty();
-  }
-
-  /** What has not come true yet may still do so, until one may say that it does not. */
-  private static boolean isWanted(long seed, Set<String> hopedFor, Set<String> cameTrue) {
-    return seed <= SEEDS || (seed <= SEEDS_FOR_LUCK && !cameTrue.containsAll(hopedFor));
   }
 
   private static String inWords(Path file, Report report) {

@@ -1,49 +1,46 @@
 package dev.skew.scenarios;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TimedCommand;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 
-/** One line for each scenario: how its history begins. Can be had in a JVM of its own. */
+/** Repeats pinned runs of a frozen model in a separate JVM. */
 final class TraceHashes {
-
-  private static final long UNTIL_NANOS = 60 * SimTime.SECOND;
-
-  private static final long SEED = 42;
 
   private TraceHashes() {}
 
-  public static void main(String[] arguments) throws IOException {
-    try (PrintStream out =
-        new PrintStream(
-            Files.newOutputStream(Path.of(arguments[0])), false, StandardCharsets.UTF_8)) {
-      ofCatalog().forEach(out::println);
+  /** The arguments are the model number, a file of pinned runs, and the file for the results. */
+  public static void main(String[] arguments) throws IOException, ScenarioException {
+    Model model = Model.of(Long.parseLong(arguments[0]));
+    List<String> results = new ArrayList<>();
+    for (String line : Files.readAllLines(Path.of(arguments[1]))) {
+      PinnedRun pin = PinnedRun.parse(line);
+      Path file = PinnedRun.fileOf(model).resolveSibling(pin.file());
+      Scenario scenario = ScenarioReader.read(pin.file(), Files.readString(file), model);
+      Report report = pin.length().run(scenario, pin.seed(), commands(file));
+      results.add(PinnedRun.of(pin.file(), pin.length(), report).toString());
     }
+    Files.write(Path.of(arguments[2]), results);
   }
 
-  static List<String> ofCatalog() throws IOException {
-    List<String> lines = new ArrayList<>();
-    for (Path file : Catalog.files()) {
-      lines.add(file + " " + hash(Catalog.read(file)));
+  /** Reads {@code NAME.commands} beside {@code NAME.yaml}: a second and a command on each line. */
+  private static List<TimedCommand> commands(Path scenario) throws IOException {
+    Path file = Path.of(scenario.toString().replaceFirst("\\.yaml$", ".commands"));
+    if (!Files.exists(file)) {
+      return List.of();
     }
-    return lines;
-  }
-
-  private static String hash(Scenario scenario) {
-    long untilNanos = Math.min(UNTIL_NANOS, scenario.duration().toNanos());
-    RunRequest request = new RunRequest(scenario, SEED, List.of(), OptionalLong.of(untilNanos));
-    Report report = new Simulation().run(request, RunListener.NONE);
-    return report.traceHash() + " " + report.events();
+    return Files.readAllLines(file).stream()
+        .map(line -> line.split(" ", 2))
+        .map(fields -> new TimedCommand(Long.parseLong(fields[0]) * SimTime.SECOND, fields[1]))
+        .toList();
   }
 }

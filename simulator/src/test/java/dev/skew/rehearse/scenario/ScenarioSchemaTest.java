@@ -76,6 +76,7 @@ class ScenarioSchemaTest {
       return files
           .filter(file -> file.toString().endsWith(".yaml"))
           .filter(file -> !FOLDER.relativize(file).startsWith("target"))
+          .filter(file -> !FOLDER.relativize(file).startsWith("src"))
           .sorted()
           .toList();
     }

@@ -1,0 +1,12 @@
+name: small-mysql
+duration: 90s
+topology:
+  nodes:
+    - { role: mysql, count: 5, version: 8.0.36 }
+    - { role: client }
+workloads:
+  - name: profiles
+    target: replicas
+    open: { rate: 5/s, sessions: 5 }
+    keys: { count: 10 }
+    mix: { one: 3, write: 1 }

@@ -1,0 +1,55 @@
+name: cascading-timeouts-drill
+teaches: "a timeout ladder stands upside down, and the database is slow: whoever finds it sets the ladder right"
+description: >
+  The playbook's cascading timeouts, for people to find. The database needs 0.6 seconds instead of 50
+  milliseconds and stays so; svc-order would wait for it, but the gateway gives svc-order only half a
+  second. Every order is given up, tried again and done for nobody. Timeouts of the sum of those
+  below and half as much again let the answers through.
+start: 2026-11-01T03:00:00Z
+duration: 4m
+
+topology:
+  nodes:
+    - { role: service, service: api-gw, count: 2 }
+    - { role: service, service: svc-order }
+    - { role: service, service: database }
+    - { role: client, count: 2 }
+
+services:
+  default: { concurrency: 500, queue: 500, work: 2ms }
+  defaultEdge: { timeout: 2s, retry: { attempts: 2, base: 25ms, cap: 250ms } }
+  graph:
+    - { name: api-gw, concurrency: 50, queue: 200 }
+    - { name: svc-order }
+    - name: database
+      work: { mean: 50ms, jitter: 1ms, distribution: normal }
+      stateful: true
+  edges:
+    - { from: api-gw, to: svc-order, timeout: 500ms }
+    - { from: svc-order, to: database }
+
+workloads:
+  - name: shop
+    target: services
+    open: { rate: 40/s, sessions: 100 }
+    keys: { count: 50 }
+    mix: { read: 80, write: 20 }
+    requests: { timeout: 5s, retries: 0, critical: 30% }
+
+timeline:
+  - id: slower
+    at: [20s, 50s]
+    fault: chaos service slow --service database --factor 12
+
+drill:
+  hints:
+    - where: "follow a request down, caller by caller: promql 'sum by (service, destination) (rate(messages_received_total[1m]))'"
+      what: "the database is slow, and the gateway gives up before svc-order does"
+
+expect:
+  - { measure: request-success, comparator: at-least, value: 99%, end: 20s }
+  - measure: request-success
+    comparator: at-most
+    value: 40%
+    start: 2m
+    comment: it does not go away by itself

@@ -1,0 +1,55 @@
+name: duplicate-operations-drill
+teaches: "answers come after their callers have tried again: whoever finds it adds idempotency keys and patience"
+description: >
+  The playbook's duplicate operations, for people to find. The database becomes slower and stays so:
+  half of its answers come after the caller has given up and asked again, and every attempt has its
+  effect. Who is on call cannot make it faster, but can make its callers live with it.
+start: 2026-11-01T03:00:00Z
+duration: 4m
+
+topology:
+  nodes:
+    - { role: service, service: api-gw, count: 2 }
+    - { role: service, service: svc-order, count: 2 }
+    - { role: service, service: database, count: 2 }
+    - { role: client, count: 2 }
+
+services:
+  default: { concurrency: 500, queue: 500, work: 2ms }
+  defaultEdge: { timeout: 3s, retry: { attempts: 3, base: 25ms, cap: 250ms } }
+  graph:
+    - { name: api-gw }
+    - { name: svc-order }
+    - name: database
+      work: { mean: 60ms, jitter: 15ms, distribution: normal }
+      stateful: true
+  edges:
+    - { from: api-gw, to: svc-order }
+    - from: svc-order
+      to: database
+      timeout: 150ms
+      breaker: { failures: 30%, minimumCalls: 50, window: 50, open: 1s }
+
+workloads:
+  - name: orders
+    target: services
+    open: { rate: 40/s, sessions: 50 }
+    mix: { write: 1 }
+    requests: { timeout: 10s }
+
+timeline:
+  - id: slower
+    at: [20s, 50s]
+    fault: chaos service slow --service database --factor 2.5
+
+drill:
+  hints:
+    - where: "compare first attempts with retries: promql 'sum by (layer, retry) (rate(requests_total[1m]))'"
+      what: "the database is slow, and its callers give up too early and ask again"
+
+expect:
+  - measure: duplicate-effects
+    comparator: at-least
+    value: 100
+    comment: it does not go away by itself
+  - { measure: attempt-success, comparator: at-most, value: 90%, start: 2m }

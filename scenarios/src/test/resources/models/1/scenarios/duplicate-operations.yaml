@@ -1,0 +1,87 @@
+name: duplicate-operations
+teaches: "answers come after their callers have tried again: idempotency keys end the duplicates, breakers the load, timeouts twice as long the cause"
+description: >
+  The playbook's duplicate operations. Half of the answers of the database come after the caller
+  has given up and asked again, and every attempt that was given up has had its effect. The
+  operators do what the playbook says, one thing after another: emergency idempotency keys let each
+  write have its effect once, however often it is tried; circuit breakers stop callers that fail
+  most of the time from asking at all; timeouts twice as long let answers come in time, and what
+  made the duplicates is gone. The database stays slow for as long as all of this lasts.
+duration: 90s
+
+topology:
+  nodes:
+    - { role: service, service: api-gw, count: 2 }
+    - { role: service, service: svc-order, count: 2 }
+    - { role: service, service: database, count: 2 }
+    - { role: client, count: 2 }
+
+services:
+  default: { concurrency: 500, queue: 500, work: 2ms }
+  defaultEdge: { timeout: 3s, retry: { attempts: 3, base: 25ms, cap: 250ms } }
+  graph:
+    - { name: api-gw }
+    - { name: svc-order }
+    - name: database
+      work: { mean: 60ms, jitter: 15ms, distribution: normal }
+      stateful: true
+  edges:
+    - { from: api-gw, to: svc-order }
+    - from: svc-order
+      to: database
+      timeout: 150ms
+      breaker: { failures: 30%, minimumCalls: 50, window: 50, open: 1s }
+
+workloads:
+  - name: orders
+    target: services
+    open: { rate: 40/s, sessions: 50 }
+    mix: { write: 1 }
+    requests: { timeout: 10s }
+
+timeline:
+  - at: 20s
+    for: 60s
+    fault: chaos service slow --service database --factor 2.5
+  - id: keys
+    at: 40s
+    fault: chaos service idempotency --service database
+  - id: breakers
+    at: 47s
+    fault: chaos service breaker --state auto --edge svc-order:database
+  - id: timeouts
+    at: 57s
+    fault: chaos service patience --factor 2 --edge svc-order:database
+
+expect:
+  - { measure: duplicate-effects, comparator: equal, value: 0, end: 20s }
+  - measure: attempt-success
+    comparator: at-most
+    value: 90%
+    start: 20s
+    end: 40s
+    comment: too many time out
+  - { measure: duplicate-effects, comparator: at-least, value: 100, start: 20s, end: 40s }
+  - measure: duplicate-effects
+    comparator: equal
+    value: 0
+    start: 42s
+    comment: what was under way when the keys came has ended
+  - measure: breaker-open-time
+    comparator: at-least
+    value: 1s
+    start: 47s
+    end: 57s
+  - measure: retry-amplification
+    comparator: at-most
+    value: 1.2
+    start: 47s
+    end: 57s
+    comment: two attempts a request before; an open breaker lets none through
+  - measure: attempt-success
+    comparator: at-least
+    value: 98%
+    start: 62s
+    end: 80s
+    comment: as slow a database as before, and answers in time
+  - { measure: request-success, comparator: at-least, value: 98%, start: 62s }

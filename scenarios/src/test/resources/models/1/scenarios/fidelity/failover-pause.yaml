@@ -1,0 +1,62 @@
+name: fidelity-failover-pause
+teaches: "the leader is frozen by SIGSTOP: the same, with every connection alive"
+description: >
+  Recorded as sigstop3_0ms: the leader is frozen with SIGSTOP, so that no connection breaks. The
+  election takes as long as after a crash, and the old leader follows the new one when it wakes.
+duration: 40s
+
+topology:
+  nodes:
+    - { role: etcd, count: 3, version: 3.4.23 }
+    - { role: client }
+
+# As the laboratory was: virtual Ethernet between members, and a client beside all of them that
+# spends 0.3 ms each way in HTTP and the JSON gateway.
+links:
+  congestionControl: bbr
+  default: { latency: 40us, fifo: true }
+  clients: { latency: 300us, fifo: true }
+nodes:
+  default:
+    service: { mean: 100us, jitter: 30us, distribution: lognormal }
+    boot: 66ms
+    disk: { append: 30us, fsync: { mean: 330us, jitter: 80us, distribution: lognormal } }
+
+workloads:
+  - name: probe
+    target: consensus
+    open: { rate: 50/s, sessions: 50 }
+    keys: { count: 200 }
+    mix: { write: 1 }
+    requests: { timeout: 15s }
+    start: 5s
+    stop: 30s
+
+timeline:
+  - at: [10s, 11s]
+    fault: chaos node pause --nodes leader --duration 5s
+
+expect:
+  - event: campaign-started
+    comparator: at-least
+    value: 1
+    start: 10.8s
+    end: 12.9s
+    comment: a first campaign 0.8 to 1.9 s after the leader froze
+  - measure: leader-changes
+    comparator: equal
+    value: 1
+    start: 5s
+  - measure: longest-write-gap
+    comparator: at-most
+    value: 6s
+    start: 6s
+    end: 30s
+    comment: recorded 0.9 to 1.8 s; a second round costs 1.0 to 1.6 s
+  - event: term-changed
+    comparator: equal
+    value: 0
+    start: 18s
+    comment: waking up moves no term
+  - invariant: linearizability
+  - invariant: acknowledged-writes

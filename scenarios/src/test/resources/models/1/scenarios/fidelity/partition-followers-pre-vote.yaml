@@ -1,0 +1,78 @@
+name: fidelity-partition-followers-pre-vote
+teaches: "the same cut with pre-vote: nothing happens"
+description: >
+  The same cut of two followers with --pre-vote=true: nobody raises a term in vain, and nothing happens
+  on their return.
+duration: 60s
+
+topology:
+  nodes:
+    - { role: etcd, count: 5, version: 3.4.23 }
+    - { role: client }
+
+# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
+# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+links:
+  congestionControl: bbr
+  default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
+  clients: { latency: 300us, fifo: true }
+nodes:
+  default:
+    service: { mean: 100us, jitter: 30us, distribution: lognormal }
+    boot: 66ms
+    disk: { append: 30us, fsync: { mean: 330us, jitter: 80us, distribution: lognormal } }
+
+consensus: { preVote: true }
+
+workloads:
+  - name: writer
+    target: consensus
+    route: etcd-0
+    closed: { sessions: 1, pace: 20ms }
+    keys: { prefix: w- }
+    mix: { write: 1 }
+    requests: { timeout: 10s }
+    start: 5s
+    stop: 55s
+  - name: minority
+    target: consensus
+    route: etcd-4
+    closed: { sessions: 3, pace: 1s }
+    keys: { prefix: m- }
+    mix: { write: 1, linearizable: 1, serializable: 2 }
+    requests: { timeout: 2s }
+    start: 5s
+    stop: 55s
+
+timeline:
+  # Members that boot late do not become the first leader.
+  - at: 0s
+    fault: chaos node crash --nodes etcd-3,etcd-4 --duration 3s
+  - at: 20s
+    fault: chaos network partition --nodes etcd-3,etcd-4 --duration 20s
+
+expect:
+  - measure: minority-writes-succeeded
+    comparator: equal
+    value: 0
+  - measure: minority-read-availability
+    comparator: equal
+    value: 100%
+    comment: serializable reads are answered all the time
+  - event: term-changed
+    comparator: equal
+    value: 0
+    start: 10s
+    comment: no term moves, neither during the cut nor after it
+  - measure: leader-changes
+    comparator: equal
+    value: 0
+    start: 10s
+  - measure: longest-write-gap
+    workload: writer
+    comparator: at-most
+    value: 150ms
+    start: 10s
+    end: 55s
+  - invariant: linearizability
+  - invariant: acknowledged-writes

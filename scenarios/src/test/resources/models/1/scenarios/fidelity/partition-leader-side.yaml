@@ -1,0 +1,85 @@
+name: fidelity-partition-leader-side
+teaches: "the leader and a follower of five are cut off: the leader steps down, in some seed a ghost write"
+description: >
+  Recorded as part5_leaderside_20s: the leader and one follower of five are cut off for 20 s. The
+  majority elects another; the old leader steps down within two election time-outs. A put that a
+  follower had forwarded to it, and whose client gave up, may come true after the heal: a ghost.
+duration: 60s
+
+topology:
+  nodes:
+    - { role: etcd, count: 5, version: 3.4.23 }
+    - { role: client }
+
+# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
+# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+links:
+  congestionControl: bbr
+  default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
+  clients: { latency: 300us, fifo: true }
+nodes:
+  default:
+    service: { mean: 100us, jitter: 30us, distribution: lognormal }
+    boot: 66ms
+    disk: { append: 30us, fsync: { mean: 330us, jitter: 80us, distribution: lognormal } }
+
+workloads:
+  - name: writer
+    target: consensus
+    route: round-robin
+    closed: { sessions: 1, pace: 20ms }
+    keys: { prefix: w- }
+    mix: { write: 1 }
+    requests: { timeout: 10s }
+    start: 5s
+    stop: 55s
+  - name: minority
+    target: consensus
+    route: etcd-4
+    closed: { sessions: 3, pace: 1s }
+    keys: { prefix: m- }
+    mix: { write: 1, linearizable: 1, serializable: 2 }
+    requests: { timeout: 2s }
+    start: 5s
+    stop: 55s
+
+timeline:
+  # A member that boots late does not become the first leader.
+  - at: 0s
+    fault: chaos node crash --nodes etcd-4 --duration 3s
+  # Together: the leader and etcd-4 on one side, everybody else on the other.
+  - at: 20s
+    fault: chaos network partition --nodes leader --peers etcd-0,etcd-1,etcd-2,etcd-3 --duration 20s
+  - at: 20s
+    fault: chaos network partition --nodes etcd-4 --peers followers --duration 20s
+
+expect:
+  - measure: minority-writes-succeeded
+    comparator: equal
+    value: 0
+  - measure: minority-read-availability
+    comparator: equal
+    value: 100%
+    comment: serializable reads are answered all the time
+  - event: quorum-lost
+    comparator: equal
+    value: 1
+    start: 20.9s
+    end: 22.1s
+    comment: the old leader steps down; recorded after 1.5 to 1.9 s
+  - measure: leader-changes
+    comparator: equal
+    value: 1
+    start: 5s
+    end: 40s
+    comment: the majority has its own leader
+  - measure: ghost-writes
+    comparator: at-least
+    value: 1
+    in: some-seed
+    comment: in three of three recorded runs one failed put existed after the heal
+  - measure: leaders
+    comparator: equal
+    value: 1
+  - invariant: linearizability
+  - invariant: acknowledged-writes

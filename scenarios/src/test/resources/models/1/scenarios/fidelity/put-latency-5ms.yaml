@@ -1,0 +1,99 @@
+name: fidelity-put-latency-5ms
+teaches: "constant delays, one request after another: two delays through the leader, four through a follower, none for a local read"
+description: >
+  Recorded as table B at 5 ms one way: a put through the leader takes two delays and 1 to 2.5 ms, one
+  through a follower four and 2 to 3.5 ms, a linearizable read as many delays without the disk, and a
+  serializable read none.
+duration: 60s
+
+topology:
+  nodes:
+    - { role: etcd, count: 3, version: 3.4.23 }
+    - { role: client }
+
+# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
+# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+links:
+  congestionControl: bbr
+  default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
+  clients: { latency: 300us, fifo: true }
+nodes:
+  default:
+    service: { mean: 100us, jitter: 30us, distribution: lognormal }
+    boot: 66ms
+    disk: { append: 30us, fsync: { mean: 330us, jitter: 80us, distribution: lognormal } }
+
+workloads:
+  - name: put-leader
+    target: consensus
+    route: leader
+    closed: { sessions: 1 }
+    keys: { prefix: a- }
+    mix: { write: 1 }
+    start: 5s
+    stop: 25s
+  - name: put-anywhere
+    target: consensus
+    closed: { sessions: 1 }
+    keys: { prefix: b- }
+    mix: { write: 1 }
+    start: 26s
+    stop: 36s
+  - name: read-leader
+    target: consensus
+    route: leader
+    closed: { sessions: 1 }
+    keys: { prefix: a- }
+    mix: { linearizable: 1 }
+    start: 37s
+    stop: 47s
+  - name: read-local
+    target: consensus
+    closed: { sessions: 1, pace: 20ms }
+    keys: { prefix: a- }
+    mix: { serializable: 1 }
+    start: 48s
+    stop: 58s
+
+expect:
+  - measure: write-p50
+    workload: put-leader
+    comparator: at-least
+    value: 11ms
+  - measure: write-p50
+    workload: put-leader
+    comparator: at-most
+    value: 12.6ms
+    comment: recorded 12.1 ms with three members, 11.9 ms with five
+  - measure: write-p50
+    workload: put-anywhere
+    comparator: at-least
+    value: 21.5ms
+  - measure: write-p50
+    workload: put-anywhere
+    comparator: at-most
+    value: 24ms
+    comment: two of three requests go through a follower; recorded 23.2 ms
+  - measure: read-p50
+    workload: read-leader
+    comparator: at-least
+    value: 10.6ms
+  - measure: read-p50
+    workload: read-leader
+    comparator: at-most
+    value: 12.4ms
+    comment: recorded 11.7 ms
+  - measure: read-p50
+    workload: read-local
+    comparator: at-least
+    value: 300us
+  - measure: read-p50
+    workload: read-local
+    comparator: at-most
+    value: 1.2ms
+    comment: recorded 0.6 ms
+  - event: campaign-started
+    comparator: equal
+    value: 0
+    start: 5s
+  - invariant: linearizability

@@ -1,0 +1,55 @@
+name: fidelity-slow-member
+teaches: "one follower's links take 100 ± 50 ms: other clients do not notice"
+description: >
+  Recorded as table E: the links of one follower take 100 ms and 50 ms more or less each way, each
+  packet its own time. Clients of the others do not notice, and nobody campaigns.
+duration: 60s
+
+topology:
+  nodes:
+    - { role: etcd, count: 3, version: 3.4.23 }
+    - { role: client }
+
+# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
+# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+links:
+  congestionControl: bbr
+  default: { latency: { mean: 1300us, jitter: 150us, distribution: lognormal }, fifo: true }
+  clients: { latency: 300us, fifo: true }
+nodes:
+  default:
+    service: { mean: 100us, jitter: 30us, distribution: lognormal }
+    boot: 66ms
+    disk: { append: 30us, fsync: { mean: 330us, jitter: 80us, distribution: lognormal } }
+
+workloads:
+  - name: put-leader
+    target: consensus
+    route: leader
+    closed: { sessions: 1 }
+    keys: { prefix: a- }
+    mix: { write: 1 }
+    start: 10s
+    stop: 50s
+
+timeline:
+  - at: 5s
+    fault: chaos network delay --latency 100ms --jitter 50ms --distribution uniform --nodes follower --duration 50s
+
+expect:
+  - measure: write-p50
+    comparator: at-least
+    value: 3ms
+  - measure: write-p50
+    comparator: at-most
+    value: 5ms
+    comment: recorded 4.3 ms, as if the slow one were not there
+  - measure: write-p99
+    comparator: at-most
+    value: 12ms
+    comment: recorded 6.8 ms
+  - event: campaign-started
+    comparator: equal
+    value: 0
+    start: 4s
+  - invariant: linearizability

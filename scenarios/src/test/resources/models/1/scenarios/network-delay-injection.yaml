@@ -1,0 +1,48 @@
+name: network-delay-injection
+teaches: "one node sends 500 ms late: graceful degradation, no cascade"
+description: >
+  The second experiment of the time checklist. One node sends everything half a second late. That
+  is half an election timeout: requests take longer, nothing times out in turn.
+start: 2026-11-01T09:00:00Z
+duration: 3m
+
+topology:
+  nodes:
+    - { role: etcd, count: 5, version: 3.4.23 }
+    - { role: client, count: 2 }
+
+workloads:
+  - name: config
+    target: consensus
+    open: { rate: 50/s, sessions: 20 }
+    keys: { count: 20 }
+    mix: { linearizable: 40, serializable: 10, write: 50 }
+    requests: { timeout: 5s }
+    stop: 160s
+
+timeline:
+  - at: [30s, 45s]
+    for: 90s
+    nodes: 20%
+    fault: tc qdisc add dev eth0 root netem delay 500ms
+
+drill:
+  hints:
+    - where: "compare the members' round trips: promql 'rate(etcd_network_peer_round_trip_time_seconds_sum[1m])'"
+      what: "all that one member sends comes half a second late"
+
+expect:
+  - measure: write-availability
+    comparator: at-least
+    value: 99%
+    comment: graceful degradation
+  - { measure: write-p99, comparator: at-least, value: 400ms, comment: and degradation it is }
+  - measure: write-p99
+    comparator: at-most
+    value: 4s
+  - measure: leader-changes
+    comparator: equal
+    value: 0
+    comment: no cascade of timeouts
+  - invariant: linearizability
+  - invariant: acknowledged-writes

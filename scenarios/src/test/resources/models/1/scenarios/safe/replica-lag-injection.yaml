@@ -1,0 +1,61 @@
+name: replica-lag-injection-safe
+teaches: "sessions that wait for their position read their own writes, however late the replicas"
+description: >
+  The same lag, and sessions that say with each read how far they have seen. The replica waits until
+  it is as far (WAIT_FOR_EXECUTED_GTID_SET): nothing is missed, and what it costs is up to ten
+  seconds for a read that follows a write.
+start: 2026-11-01T09:00:00Z
+duration: 150s
+
+topology:
+  regions: [us-east, us-west, eu-west]
+  nodes:
+    - { role: mysql, count: 4, regions: [us-east, us-east, us-west, eu-west], version: 8.0.36 }
+    - { role: client, count: 3, regions: [us-east, us-west, eu-west] }
+
+links:
+  default: { latency: 500us }
+  betweenRegions:
+    - { from: us-east, to: us-west, latency: { mean: 35ms, jitter: 2ms, distribution: normal } }
+    - { from: us-east, to: eu-west, latency: { mean: 40ms, jitter: 2ms, distribution: normal } }
+    - { from: us-west, to: eu-west, latency: { mean: 70ms, jitter: 3ms, distribution: normal } }
+
+workloads:
+  - name: profiles
+    target: replicas
+    open: { rate: 100/s, sessions: 30 }
+    keys: { count: 100 }
+    mix: { one: 80, write: 20 }
+    route: nearest-region
+    waitForPosition: true
+    requests: { timeout: 15s }
+    stop: 140s
+
+timeline:
+  - at: [30s, 35s]
+    for: 60s
+    fault: chaos throttle replication --latency 10s --replicas 2
+
+expect:
+  - invariant: read-your-writes
+  - invariant: monotonic-reads
+  - invariant: acknowledged-writes
+  - measure: replica-lag-max
+    comparator: at-least
+    value: 9500ms
+    start: 30s
+    end: 100s
+    comment: the replicas are as late as in the twin
+  - measure: read-p99
+    comparator: at-least
+    value: 5s
+    start: 40s
+    end: 90s
+    comment: reads pay for what they are promised
+  - measure: read-p99
+    comparator: at-most
+    value: 200ms
+    end: 30s
+  - measure: read-availability
+    comparator: at-least
+    value: 99%

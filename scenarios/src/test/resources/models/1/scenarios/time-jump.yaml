@@ -1,0 +1,62 @@
+name: time-jump
+teaches: "clocks jump five minutes ahead and back: logical clocks keep their order"
+description: >
+  The fifth experiment of the time checklist. A fifth of the clocks jump five minutes ahead and are
+  set right a second later, so that their time goes back. Logical clocks must not.
+start: 2026-11-01T09:00:00Z
+duration: 3m
+
+topology:
+  nodes:
+    - { role: etcd, count: 5, version: 3.4.23 }
+    - { role: store, count: 5, version: 2.1.0 }
+    - { role: client, count: 2 }
+
+store:
+  keyspaces:
+    - { name: carts, versioning: vector-clock }
+
+workloads:
+  - name: config
+    target: consensus
+    open: { rate: 50/s }
+    keys: { count: 20 }
+    mix: { linearizable: 50, write: 50 }
+    stop: 150s
+  - name: carts
+    target: store
+    open: { rate: 50/s }
+    keys: { keyspace: carts, count: 50 }
+    mix: { quorum: 50, write: 50 }
+    stop: 150s
+
+timeline:
+  - at: [30s, 60s]
+    nodes: 20%
+    fault: >
+      sudo date -s '+5 minutes' && sleep 1 &&
+      sudo ntpdate -b pool.ntp.org
+
+drill:
+  hints:
+    - where: "see what operators' tools did to the clocks: SELECT time, message, fields FROM events WHERE component = 'audit'"
+      what: "some clocks went five minutes ahead and back"
+
+expect:
+  - event: clock-stepped
+    comment: the logs tell of it
+  - measure: logical-clock-regressions
+    comparator: equal
+    value: 0
+    comment: logical clocks maintained order
+  - invariant: causality
+    workload: carts
+  - invariant: linearizability
+    workload: config
+  - invariant: acknowledged-writes
+    comment: recovery without corruption
+  - measure: clock-skew
+    comparator: at-most
+    value: 1s
+    start: 120s
+    comment: the clocks are right again
