@@ -2934,6 +2934,7 @@ components:
       required: [scenario, seed, verdict, traceHash, virtualSeconds, events, expectations, violations, criteria, measures, alerts]
       properties:
         scenario: { type: string }
+        model: { type: integer, description: Version of the simulation model. }
         seed: { type: integer }
         verdict: { enum: [passed, failed] }
         traceHash: { type: string }

@@ -348,7 +348,8 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
       throw reached;
     }
     limit = reached;
-    setup.status().setLimit(reached.getMessage());
+    String rest = isReplay ? "; the stored history continues to " + Words.clock(resumeNanos) : "";
+    setup.status().setLimit(reached.getMessage() + rest);
     mark();
     setup.entity().tell(new SandboxProtocol.Limited(getContext().getSelf()));
   }

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredSandboxTest {
 
   private static final ObjectMapper CBOR = new ObjectMapper(new CBORFactory());
+  private static final int EVENTS_PER_SNAPSHOT = 200;
   private static final String SCENARIO =
 """
 name: crash
@@ -52,13 +53,14 @@ timeline:
   private Path folder = Path.of("");
   private RunningServer server;
   private JsonNode score;
+  private JsonNode beforeSnapshot;
 
   @BeforeAll
   void storeEditAndRestart(@TempDir Path data) throws IOException, SQLException {
     folder = data;
     try (RunningServer first = new RunningServer(folder, "")) {
       for (String name :
-          List.of("drill", "intact", "rules", "model", "scenario", "bytes", "type")) {
+          List.of("drill", "intact", "snapshot", "rules", "model", "scenario", "bytes", "type")) {
         Map<String, Object> order =
             Map.of("scenario", SCENARIO, "speed", 0, "model", name.equals("intact") ? 1 : 2);
         paths.put(name, pathOf(first.post("/api/sandboxes", Bodies.text(order))));
@@ -68,6 +70,12 @@ timeline:
       first.post(path("drill") + "/drill/claim", "{\"claim\": \"crash etcd-1\"}");
       first.runTo(path("drill"), 70, "");
       score = first.get(path("drill") + "/drill/score");
+      first.runTo(path("snapshot"), 70, "");
+      first.get(path("snapshot") + "/drill/score");
+      for (int i = 0; i < EVENTS_PER_SNAPSHOT; i++) {
+        first.post(path("snapshot") + "/clock", "{\"speed\": 2}");
+      }
+      beforeSnapshot = first.get(path("snapshot"));
     }
     editPlan("drill", plan -> plan.put("scenarioText", SCENARIO.replace("etcd-1", "etcd-2")));
     editPlan(
@@ -78,6 +86,7 @@ timeline:
     editPlan("model", plan -> plan.put("model", 99));
     editPlan("scenario", plan -> plan.put("scenarioText", SCENARIO + "colour: red\n"));
     update("bytes", "event_payload", new byte[] {1, 2, 3});
+    update("snapshot", "event_payload", new byte[] {1, 2, 3});
     update("type", "event_ser_manifest", "sandbox-cloned");
     server = new RunningServer(folder, "");
   }
@@ -96,6 +105,11 @@ timeline:
     assertThat(report.body()).contains("<p class=\"medal gold\">");
     assertThat(report.headers().firstValue("X-Skew-Divergence"))
         .hasValue(server.get(path("drill")).path("divergence").asText());
+  }
+
+  @Test
+  void aSnapshotRestoresASandboxWithoutItsEarlierEntries() {
+    assertThat(server.get(path("snapshot"))).isEqualTo(beforeSnapshot);
   }
 
   @Test
