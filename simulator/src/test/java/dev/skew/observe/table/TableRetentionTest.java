@@ -14,7 +14,6 @@ import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class TableRetentionTest {
@@ -56,7 +55,7 @@ class TableRetentionTest {
   @Test
   void packingKeepsExtremeNumbersAndMissingTexts() {
     long[] numbers = {Long.MAX_VALUE, -1, Long.MIN_VALUE, 0, 256};
-    @Nullable String[] texts = {null, "", "a", "a", null, "größe", "a"};
+    String[] texts = Arrays.asList(null, "", "a", "a", null, "größe", "a").toArray(new String[0]);
 
     assertThat(PackedColumn.ofNumbers(numbers, numbers.length).numbers()).isEqualTo(numbers);
     assertThat(Arrays.equals(PackedColumn.ofTexts(texts, texts.length).texts(), texts)).isTrue();
