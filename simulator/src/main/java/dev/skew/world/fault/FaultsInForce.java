@@ -93,7 +93,20 @@ final class FaultsInForce {
     return targets
         .names()
         .refusal(injection.command().fault())
+        .or(() -> refusalOfClients(injection))
         .or(() -> refusalOfTargets(injection));
+  }
+
+  private Optional<Reason> refusalOfClients(Injection injection) {
+    if (!(injection.command().fault() instanceof NodeFault)) {
+      return Optional.empty();
+    }
+    return targets.members().stream()
+        .filter(member -> member.role().equals(FaultTargets.Member.CLIENT))
+        .map(FaultTargets.Member::id)
+        .filter(injection.nodes()::contains)
+        .findFirst()
+        .map(Refusal.CLIENT_WITHOUT_HOST::with);
   }
 
   private Optional<Reason> refusalOfTargets(Injection injection) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 /** Why a fault command was refused or a deploy stopped. */
 enum Refusal implements ReasonCode {
   NO_DISK("{0} keeps nothing on disk; of services only stateful ones do"),
+  CLIENT_WITHOUT_HOST("{0} is a client; node faults apply only to servers"),
   NO_STORE("there is no store"),
   UNKNOWN_NAME("there is no {0} {1}{2}"),
   NEAREST_NAME("; did you mean {0}?"),
