@@ -1,5 +1,7 @@
 package dev.skew.kernel;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A message in a trace event, with what the trace hash needs to be independent of its wording.
  *
@@ -22,6 +24,17 @@ public record Reason(String code, String text, String releasedText) {
 
   public boolean isEmpty() {
     return code.isEmpty();
+  }
+
+  /** By text, so that an event equals one that a caller builds from a plain string. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Reason reason && text.equals(reason.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
   }
 
   @Override

@@ -102,7 +102,7 @@ final class FaultsInForce {
       return Optional.empty();
     }
     return targets.members().stream()
-        .filter(member -> member.role().equals(FaultTargets.Member.CLIENT))
+        .filter(FaultTargets.Member::isClient)
         .map(FaultTargets.Member::id)
         .filter(injection.nodes()::contains)
         .findFirst()
