@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No shipped scenario ends well without what its operators do. */
+@Execution(ExecutionMode.CONCURRENT)
 class RemediesTest {
 
   /** What operators do for another reason than to mend something. */
