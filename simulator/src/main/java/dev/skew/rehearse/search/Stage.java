@@ -44,12 +44,8 @@ final class Stage {
    * Takes a scenario apart.
    *
    * @param text of a scenario that has been read without problems
+   * @param model is named in findings, so that they reproduce after an upgrade
    */
-  static Stage of(String file, String text) throws BadFileException {
-    return of(file, text, Model.DEFAULT);
-  }
-
-  /** The same under a model. Findings name it, so that they reproduce after an upgrade. */
   static Stage of(String file, String text, Model model) throws BadFileException {
     Problems problems = new Problems(file);
     Stage stage = new Stage(text, model);

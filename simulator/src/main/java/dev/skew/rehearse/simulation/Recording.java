@@ -1,6 +1,7 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -53,6 +54,12 @@ public record Recording(
         checkpoints,
         flaw,
         Model.DEFAULT);
+  }
+
+  /** The request that replays it. A truncated recording ends at its last checkpoint. */
+  public RunRequest request(Scenario scenario) {
+    return new RunRequest(
+        scenario, seed, commands, flaw.isEmpty() ? untilNanos : OptionalLong.of(wholeUntilNanos()));
   }
 
   /** The last instant for which there is something to compare; zero when there is none. */

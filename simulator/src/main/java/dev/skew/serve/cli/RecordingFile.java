@@ -13,7 +13,6 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 
 /**
  * A recording that somebody wants to have again.
@@ -68,19 +67,12 @@ record RecordingFile(Path file, Recording recording) {
   RunRequest request(Services.ScenarioParser parser) throws BadInputException {
     String name = file + " (" + recording.scenarioFile() + ")";
     Scenario scenario = parser.parse(name, recording.scenarioText(), recording.model());
-    return new RunRequest(scenario, recording.seed(), recording.commands(), untilNanos());
+    return recording.request(scenario);
   }
 
   /** The recorded run with its checkpoints. Warns about a cut file or another version. */
   InputRun open(Services services, Console console) throws BadInputException {
     sayWhatIsOdd(console, services.version());
     return new InputRun(file.toString(), request(services.parser()), recording.checkpoints());
-  }
-
-  /** A cut recording is good up to its last checkpoint; a whole one to where its run ended. */
-  private OptionalLong untilNanos() {
-    return recording.flaw().isEmpty()
-        ? recording.untilNanos()
-        : OptionalLong.of(recording.wholeUntilNanos());
   }
 }

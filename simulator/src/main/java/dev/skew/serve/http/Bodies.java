@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +87,11 @@ final class Bodies {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** An object as JSON text. */
+  static String objectText(Fields fields) {
+    return new String(bytes(fields), StandardCharsets.UTF_8);
   }
 
   /** Writes a text field if it has a value. */

@@ -8,8 +8,6 @@ import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,8 +57,6 @@ record FinalScores(Sandboxes sandboxes) {
   }
 
   private static String json(Score score) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Bodies.write(out, json -> ScoreJson.write(json, score));
-    return out.toString(StandardCharsets.UTF_8);
+    return Bodies.objectText(json -> ScoreJson.write(json, score));
   }
 }

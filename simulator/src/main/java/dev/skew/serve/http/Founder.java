@@ -85,16 +85,6 @@ final class Founder {
     return scenario;
   }
 
-  /**
-   * What a scenario is called: as its file, or as it calls itself where it came with a request.
-   *
-   * @throws Problem as {@link #read} does
-   */
-  String nameOf(ScenarioFolder.Named scenario) {
-    String ownName = read(scenario).name();
-    return scenario.file().equals(ScenarioFolder.INLINE) ? ownName : scenario.file();
-  }
-
   /** The model that a request's field {@code model} selects; null if the field is absent. */
   static @Nullable Model model(@Nullable Integer number) {
     try {

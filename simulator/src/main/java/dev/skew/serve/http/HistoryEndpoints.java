@@ -39,7 +39,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -176,11 +175,7 @@ final class HistoryEndpoints {
 
   /** Whether every checkpoint was reached in time and is equal. */
   private boolean verify(Recording recording, Scenario scenario, CheckpointVerifier verifier) {
-    OptionalLong until =
-        recording.flaw().isEmpty()
-            ? recording.untilNanos()
-            : OptionalLong.of(recording.wholeUntilNanos());
-    RunRequest request = new RunRequest(scenario, recording.seed(), recording.commands(), until);
+    RunRequest request = recording.request(scenario);
     long began = System.nanoTime();
     Optional<Report> report =
         runner.runWhile(

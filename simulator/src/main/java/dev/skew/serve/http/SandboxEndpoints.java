@@ -113,7 +113,7 @@ final class SandboxEndpoints {
     long seed = order.seed() == null ? 1 : order.seed();
     return founder.found(
         new Founder.Order(
-            founder.nameOf(named),
+            named.displayName(scenario),
             named.text(),
             seed,
             rules(order.rules()),

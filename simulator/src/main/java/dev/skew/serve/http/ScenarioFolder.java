@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,6 +68,11 @@ final class ScenarioFolder {
 
     Named(String file, String text) {
       this(file, text, null);
+    }
+
+    /** The name of its file, or its own name if it came with the request. */
+    String displayName(Scenario parsed) {
+      return file.equals(INLINE) ? parsed.name() : file;
     }
 
     /** The same scenario under the model that a request's field {@code model} selects. */

@@ -6,8 +6,6 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.http.ShellSession.Printed;
 import dev.skew.serve.sandbox.Sandboxes;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +99,7 @@ final class ShellEndpoints {
             .mapAsync(1, message -> text(message.asTextMessage(), materializer))
             .mapAsync(1, line -> type(call, session, line))
             .takeWhile(printed -> !printed.isLeft(), true)
-            .map(printed -> TextMessage.create(json(printed)));
+            .map(printed -> TextMessage.create(Bodies.objectText(fields(printed))));
     return Answers.now(upgrade.handleMessagesWith(conversation));
   }
 
@@ -127,11 +125,5 @@ final class ShellEndpoints {
       json.writeNumberField("exitCode", printed.answer().exitCode());
       json.writeStringField("prompt", printed.prompt());
     };
-  }
-
-  private static String json(Printed printed) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Bodies.write(out, fields(printed));
-    return out.toString(StandardCharsets.UTF_8);
   }
 }

@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.Workload;
@@ -68,11 +69,10 @@ final class SweepEndpoints {
             order -> {
               ScenarioFolder.Named scenario =
                   scenarios.resolve(order.scenario()).under(order.model());
+              Scenario parsed = founder.read(scenario);
               Workload workload =
                   new Workload(
-                      founder.nameOf(scenario),
-                      scenario.text(),
-                      founder.read(scenario).model().number());
+                      scenario.displayName(parsed), scenario.text(), parsed.model().number());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               if (order.lastSeed() == null) {
                 throw new Problem(StatusCodes.BAD_REQUEST, "lastSeed is missing: such as 200");

@@ -3,6 +3,7 @@ package dev.skew.rehearse.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -22,7 +23,7 @@ class FaultMenuTest {
       throws IOException, ScenarioException, BadFileException {
     Path file = Path.of("../scenarios", name + ".yaml");
     Scenario scenario = ScenarioReader.read(file);
-    Stage stage = Stage.of(name, Files.readString(file));
+    Stage stage = Stage.of(name, Files.readString(file), Model.DEFAULT);
     List<String> entries = new ArrayList<>();
     for (FaultKind kind : FaultMenu.of(scenario)) {
       for (int strength = 0; strength < kind.strengths().size(); strength++) {
