@@ -19,13 +19,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = {
-      "Read scenarios, alert rules and other files, and list every problem in them.",
+      "Validate scenarios, alert rules and other files without running them.",
       "",
-      "Nothing is run. Each problem names its file, line, column and field, and what would be"
-          + " right. Rule files, tests of rules, Alertmanager configurations, decisions and runbooks"
-          + " are known by their keys. Rules are also looked through for what Prometheus accepts and"
-          + " nobody wants: alerts that always fire, or never can. Exit code 1 when that is all"
-          + " there is."
+      "Each error is reported with its file, line, column and field. The type of a file is detected"
+          + " from its top-level keys. Alert rules are also linted for valid expressions that always"
+          + " fire or can never fire. The exit code is 2 for errors and 1 for lint findings only."
     })
 final class CheckCommand implements Callable<Integer> {
 
@@ -38,8 +36,8 @@ final class CheckCommand implements Callable<Integer> {
       paramLabel = "FILE",
       arity = "1..*",
       description =
-          "Scenarios, rule files, tests of rules, Alertmanager configurations, decisions,"
-              + " runbooks. The word rules or scenario may stand before them.")
+          "Scenarios, rules, rule tests, Alertmanager configurations, decisions or runbooks, as"
+              + " files or built-in names. May be preceded by the word rules or scenario.")
   private List<Path> files = List.of();
 
   @Mixin private ModelOption model = new ModelOption();
@@ -50,7 +48,7 @@ final class CheckCommand implements Callable<Integer> {
       names = "--scrape",
       paramLabel = "T",
       defaultValue = "15s",
-      description = "Between two samples that rules read; ${DEFAULT-VALUE} unless told.")
+      description = "Scrape interval assumed by the rule linter (default: ${DEFAULT-VALUE}).")
   private String scrape = "15s";
 
   CheckCommand(Services services, Console console) {

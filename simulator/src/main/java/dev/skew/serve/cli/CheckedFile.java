@@ -32,7 +32,8 @@ record CheckedFile(Path file, List<String> problems, List<Finding> findings) {
   static CheckedFile check(
       Path file, Services.ScenarioParser scenarios, @Nullable Model model, long scrapeMillis) {
     try {
-      String text = InputFiles.scenarioText(file);
+      String text =
+          InputFiles.text(InputFiles.locate(file, BuiltIns.Kind.values()), "an input file");
       String name = file.toString();
       switch (FileKind.of(text)) {
         case RULES -> {

@@ -12,6 +12,7 @@ import java.io.PrintStream;
  * @param colours whether a person looks at {@code out} and wants colours
  * @param isLive whether a person looks at {@code err}, so that a line may be written over
  * @param isTyped whether a person types what {@code in} gives, and waits for a prompt
+ * @param columns width of the terminal on {@code out}; 0 for a file or a pipe
  */
 record Console(
     InputStream in,
@@ -19,7 +20,8 @@ record Console(
     PrintStream err,
     boolean colours,
     boolean isLive,
-    boolean isTyped) {
+    boolean isTyped,
+    int columns) {
 
   private static final String CLEAR_LINE = "\r\u001b[K";
 
@@ -34,6 +36,15 @@ record Console(
   /** Takes the live line away before something else is written. */
   void clearLive() {
     live("");
+  }
+
+  boolean isTerminal() {
+    return columns > 0;
+  }
+
+  /** Truncates a line that would wrap on the terminal. */
+  String fit(String line) {
+    return isTerminal() && line.length() > columns ? line.substring(0, columns - 1) + "…" : line;
   }
 
   String paint(Paint paint, String text) {

@@ -21,8 +21,8 @@ final class EarlierRuns {
       names = "--before",
       paramLabel = "RUN",
       description =
-          "Compare with earlier runs: a recording, or seeds of the same scenario as 4 or 1..4. Can be"
-              + " repeated, the oldest first; for standup and truth-audit.")
+          "Earlier runs to compare with in standup and truth-audit: a recording, or seeds of the same"
+              + " scenario such as 4 or 1..4. Repeatable, oldest first.")
   private List<String> runs = List.of();
 
   private boolean diverged;
@@ -85,7 +85,7 @@ final class EarlierRuns {
     }
     if (seeds.count() > MOST) {
       throw new BadInputException(
-          "--before: %d runs stand side by side at most, got %s".formatted(MOST, text));
+          "--before: at most %d runs can be compared, got %s".formatted(MOST, text));
     }
     return seeds;
   }

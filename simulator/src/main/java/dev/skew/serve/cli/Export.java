@@ -86,7 +86,8 @@ record Export(Form form, Optional<Path> file) {
   void requireFolder() throws BadInputException {
     Path folder = target("run").toAbsolutePath().getParent();
     if (folder == null || !Files.isDirectory(folder)) {
-      throw new BadInputException(target("run") + ": cannot be written: its folder does not exist");
+      throw new BadInputException(
+          target("run") + ": cannot be written: its directory does not exist");
     }
   }
 
@@ -129,7 +130,7 @@ record Export(Form form, Optional<Path> file) {
     private static TypeConversionException wrong(String text) {
       String words = Arrays.stream(Form.values()).map(Form::word).collect(Collectors.joining(", "));
       return new TypeConversionException(
-          "'" + text + "' is none of " + words + ", and none of these with =FILE");
+          "unknown format '" + text + "'; expected one of " + words + ", optionally with =FILE");
     }
   }
 }

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads what users name, and says in their words why it cannot be read. */
 final class InputFiles {
@@ -17,12 +19,38 @@ final class InputFiles {
 
   private InputFiles() {}
 
+  /**
+   * Resolves an argument to the user's file, or else to the built-in file of that name. Names have
+   * no extension, so a built-in never stands in for a missing file such as {@code rules.yml}.
+   */
+  static Path locate(Path argument, BuiltIns.Kind... accepted) throws BadInputException {
+    if (!Files.notExists(argument) && !Files.isDirectory(argument)) {
+      return argument;
+    }
+    List<BuiltIns.Kind> kinds = List.of(accepted);
+    String name = argument.toString();
+    Path local = Path.of("scenarios").resolve(name + ".yaml");
+    if (kinds.contains(BuiltIns.Kind.SCENARIO) && Files.exists(local)) {
+      return local;
+    }
+    Optional<Path> builtIn = BuiltIns.find(name, kinds);
+    if (builtIn.isPresent() || Files.isDirectory(argument)) {
+      return builtIn.orElse(argument);
+    }
+    boolean isName = !name.contains(".") && !argument.isAbsolute();
+    String hint =
+        BuiltIns.suggest(name, kinds)
+            .map(nearest -> "; did you mean the built-in " + nearest + "?")
+            .orElse(isName ? "; see skew list" : "");
+    throw new BadInputException(name + ": no such file" + (isName ? " or built-in" : "") + hint);
+  }
+
   static String scenarioText(Path file) throws BadInputException {
-    return text(file, "a scenario");
+    return text(locate(file, BuiltIns.Kind.SCENARIO), "a scenario");
   }
 
   static String decisionText(Path file) throws BadInputException {
-    return text(file, "a decision");
+    return text(locate(file, BuiltIns.Kind.DECISION), "a decision");
   }
 
   static String answersText(Path file) throws BadInputException {
@@ -30,19 +58,19 @@ final class InputFiles {
   }
 
   static String runbookText(Path file) throws BadInputException {
-    return text(file, "a runbook");
+    return text(locate(file, BuiltIns.Kind.RUNBOOK), "a runbook");
   }
 
   static String scriptText(Path file) throws BadInputException {
-    return text(file, "a script");
+    return text(locate(file, BuiltIns.Kind.SCRIPT), "a script");
   }
 
   static String timelineText(Path file) throws BadInputException {
-    return text(file, "a timeline");
+    return text(locate(file, BuiltIns.Kind.TIMELINE), "a timeline");
   }
 
   static String ruleText(Path file) throws BadInputException {
-    return text(file, "a rule file");
+    return text(locate(file, BuiltIns.Kind.RULES), "a rule file");
   }
 
   static String routingText(Path file) throws BadInputException {
@@ -53,16 +81,16 @@ final class InputFiles {
     return text(file, "a list of expressions");
   }
 
-  private static String text(Path file, String what) throws BadInputException {
+  static String text(Path file, String what) throws BadInputException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(TEXT_BYTES_MAX + 1);
       if (bytes.length > TEXT_BYTES_MAX) {
         throw new BadInputException(
-            file + ": larger than " + what + " may be (" + TEXT_BYTES_MAX + " bytes)");
+            file + ": exceeds the size limit for " + what + " (" + TEXT_BYTES_MAX + " bytes)");
       }
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw new BadInputException(file + ": not UTF-8 text");
+      throw new BadInputException(file + ": not UTF-8 text; save the file as UTF-8");
     } catch (IOException e) {
       throw new BadInputException(file + ": " + reason(file, e));
     }
@@ -74,10 +102,10 @@ final class InputFiles {
       return "no such file";
     }
     if (Files.isDirectory(file)) {
-      return "is a folder; a file is needed";
+      return "is a directory; expected a file";
     }
     if (Files.exists(file) && !Files.isReadable(file)) {
-      return "may not be read";
+      return "permission denied";
     }
     String message = e.getMessage();
     return message == null || message.equals(file.toString())

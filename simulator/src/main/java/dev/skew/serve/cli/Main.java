@@ -23,6 +23,8 @@ import picocli.CommandLine.ParameterException;
 /** Builds the program by hand and runs what was asked for. */
 public final class Main {
 
+  private static final int MIN_COLUMNS = 80;
+
   private final Services services;
   private final Console console;
   private final SkewCommand skew = new SkewCommand();
@@ -32,6 +34,9 @@ public final class Main {
     this.services = services;
     this.console = console;
     commands.put("run", () -> new RunCommand(services, console));
+    commands.put("list", () -> new ListCommand(services, console));
+    commands.put("show", () -> new ShowCommand(console));
+    commands.put("init", () -> new InitCommand(services, console));
     commands.put("check", () -> new CheckCommand(services, console));
     commands.put("replay", () -> new ReplayCommand(services, console));
     commands.put("fork", () -> new ForkCommand(services, console));
@@ -67,14 +72,15 @@ public final class Main {
             err,
             colours,
             Boolean.getBoolean("skew.terminal.err"),
-            Boolean.getBoolean("skew.terminal.in"));
+            Boolean.getBoolean("skew.terminal.in"),
+            terminalColumns());
     Services services =
         new Services(
             Wiring.runner(),
             Wiring::parse,
             Wiring::study,
             version(),
-            System.getProperty("skew.program", "./skew"),
+            System.getProperty("skew.program", "skew"),
             System::nanoTime);
 
     int exitCode = new Main(services, console).run(arguments);
@@ -161,11 +167,11 @@ public final class Main {
 
   private int internalError(Throwable e, String where) {
     boolean isFile = e instanceof IOException || e instanceof UncheckedIOException;
-    console.err().println(where + (isFile ? "a file failed: " : "internal error: ") + words(e));
+    console.err().println(where + (isFile ? "I/O error: " : "internal error: ") + words(e));
     if (skew.isDebug()) {
       e.printStackTrace(console.err());
     } else {
-      console.err().println("Run it again with --debug to see where it happened.");
+      console.err().println("Run the command again with --debug for a stack trace.");
     }
     return ExitCode.INTERNAL_ERROR;
   }
@@ -179,6 +185,11 @@ public final class Main {
 
   private static PrintStream stream(FileDescriptor descriptor) {
     return new PrintStream(new FileOutputStream(descriptor), false, StandardCharsets.UTF_8);
+  }
+
+  private static int terminalColumns() {
+    int columns = Integer.getInteger("skew.terminal.columns", 0);
+    return Boolean.getBoolean("skew.terminal.out") ? Math.max(columns, MIN_COLUMNS) : 0;
   }
 
   private static String version() {

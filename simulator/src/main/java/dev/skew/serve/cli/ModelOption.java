@@ -13,9 +13,7 @@ final class ModelOption {
       names = "--model",
       paramLabel = "N",
       converter = Converter.class,
-      description =
-          "The version of the simulation model. Default: the scenario's model key, or else the"
-              + " latest.")
+      description = "Simulation model version (default: the scenario's model key, or the latest).")
   private @Nullable Model model;
 
   /** The selected model, or null if the scenario decides. */

@@ -52,13 +52,13 @@ record RecordingFile(Path file, Recording recording) {
                 console
                     .err()
                     .printf(
-                        "%s: not whole (%s); replayed up to %s, the last checkpoint in it%n",
+                        "%s: incomplete recording (%s); replayed up to its last checkpoint at %s%n",
                         file, flaw, Words.clock(recording.wholeUntilNanos())));
     if (!recording.version().equals(version)) {
       console
           .err()
           .printf(
-              "%s: made by version %s, replayed by version %s; the histories may differ%n",
+              "%s: recorded by version %s, replayed by version %s; the histories may differ%n",
               file, recording.version(), version);
     }
   }

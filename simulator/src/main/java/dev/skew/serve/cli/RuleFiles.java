@@ -31,15 +31,18 @@ record RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
       return new RuleFiles(named, model.rules(), model);
     }
     List<RuleGroup> groups = new ArrayList<>();
+    List<Path> located = new ArrayList<>();
     for (Path file : named) {
       try {
-        String text = InputFiles.ruleText(file);
+        Path path = InputFiles.locate(file, BuiltIns.Kind.RULES);
+        located.add(path);
+        String text = InputFiles.ruleText(path);
         groups.addAll(RuleFile.read(file.toString(), text, RuleFile.Dialect.DEFAULT).groups());
       } catch (BadFileException e) {
         throw new BadInputException(e.problems().stream().map(Object::toString).toList());
       }
     }
-    return new RuleFiles(named, groups, model);
+    return new RuleFiles(located, groups, model);
   }
 
   /** Who is told of alerts: as a configuration has it, or as usual where none is named. */

@@ -24,11 +24,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "run",
     description = {
-      "Live through a scenario and judge it.",
+      "Run a scenario and check its expectations.",
       "",
-      "The same scenario and seed give the same history and trace hash, everywhere. With --seeds"
-          + " every run is reported in the order of the seeds, and the smallest failing seed"
-          + " together with the command that has it again."
+      "The same scenario and seed produce the same history and trace hash on every machine. A"
+          + " terminal shows a one-screen summary; --verbose and piped output give the full report."
+          + " A sweep (--seeds) reports runs in seed order and prints the command that reproduces"
+          + " the first failure."
     })
 final class RunCommand implements Callable<Integer> {
 
@@ -37,7 +38,7 @@ final class RunCommand implements Callable<Integer> {
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "SCENARIO", description = "A scenario file.")
+  @Parameters(paramLabel = "SCENARIO", description = "Scenario file or built-in name.")
   private Path scenario = Path.of("");
 
   @ArgGroup private Seeds seeds = new Seeds();
@@ -45,33 +46,34 @@ final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--jobs",
       paramLabel = "J",
-      description = "Runs at a time in a sweep; all processors unless told.")
+      description = "Parallel runs in a sweep (default: number of CPUs).")
   private @Nullable Integer jobs;
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "Results as ${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} unless told.")
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   private OutputFormat format = OutputFormat.TEXT;
 
   @Option(
       names = "--trace",
       paramLabel = "FILE",
-      description = "Write every event of the one run, as JSON lines.")
+      description = "Write every event of a single run as JSON Lines.")
   private @Nullable Path trace;
 
   @Option(
       names = "--record",
       paramLabel = "FILE",
-      description = "Write a recording of the one run, for replay.")
+      description = "Write a recording of a single run for skew replay.")
   private @Nullable Path record;
 
   @Option(
       names = "--until",
       paramLabel = "T",
       converter = Until.Converter.class,
-      description = "Stop at this virtual instant, such as 90s or 5m, instead of at the end.")
+      description =
+          "Stop at this virtual time, such as 90s or 5m (default: the end of the scenario).")
   private @Nullable Until until;
 
   @Mixin private ModelOption model = new ModelOption();
@@ -90,7 +92,7 @@ final class RunCommand implements Callable<Integer> {
         names = "--seed",
         paramLabel = "N",
         defaultValue = "1",
-        description = "The seed of the one run; ${DEFAULT-VALUE} unless told.")
+        description = "Seed of a single run (default: ${DEFAULT-VALUE}).")
     private long one = 1;
 
     @Option(
@@ -104,7 +106,7 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must lie in 1.." + JOBS_MAX + ", got " + jobs);
+      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
     }
     SeedRange range = seeds.range;
     if (range == null) {
@@ -113,7 +115,7 @@ final class RunCommand implements Callable<Integer> {
     String ofOneRun = trace != null ? "--trace" : record != null ? "--record" : watching.option();
     if (!ofOneRun.isEmpty()) {
       throw new BadInputException(
-          ofOneRun + " is for one run; choose a seed with --seed instead of --seeds");
+          ofOneRun + " requires a single run; use --seed instead of --seeds");
     }
     return sweep(readScenario(), range);
   }

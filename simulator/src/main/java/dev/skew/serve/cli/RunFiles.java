@@ -30,7 +30,8 @@ final class RunFiles implements Closeable {
 
   static RunFiles open(Optional<Path> trace, Optional<Path> record) throws BadInputException {
     if (trace.isPresent() && record.isPresent() && isSame(trace.get(), record.get())) {
-      throw new BadInputException("--trace and --record name the same file; give each its own");
+      throw new BadInputException(
+          "--trace and --record name the same file; use two different files");
     }
     return new RunFiles(
         trace.isPresent() ? openTrace(trace.get()) : null,
@@ -108,7 +109,7 @@ final class RunFiles implements Closeable {
         file
             + ": cannot be written: "
             + (e instanceof NoSuchFileException
-                ? "its folder does not exist"
+                ? "its directory does not exist"
                 : InputFiles.reason(file, e)));
   }
 }

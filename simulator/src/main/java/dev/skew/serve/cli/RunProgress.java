@@ -36,7 +36,7 @@ final class RunProgress implements RunListener {
     console.live(
         String.format(
             Locale.ROOT,
-            "%s of %s, %,.0f times as fast as the clock, %s left",
+            "%s of %s, %,.0fx real time, %s left",
             Words.clock(checkpoint.atNanos()),
             Words.clock(durationNanos),
             speed,

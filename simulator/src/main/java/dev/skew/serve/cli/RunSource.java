@@ -12,10 +12,7 @@ final class RunSource {
 
   @ArgGroup private Source source = new Source();
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description = "The seed of the scenario's run; 1 unless told.")
+  @Option(names = "--seed", paramLabel = "N", description = "Seed for --scenario (default: 1).")
   private @Nullable Long seed;
 
   @Mixin private ModelOption model = new ModelOption();
@@ -26,10 +23,13 @@ final class RunSource {
     @Option(
         names = "--recording",
         paramLabel = "FILE",
-        description = "A file that run --record has written.")
+        description = "Recording written by run --record.")
     private @Nullable Path recording;
 
-    @Option(names = "--scenario", paramLabel = "FILE", description = "A scenario file.")
+    @Option(
+        names = "--scenario",
+        paramLabel = "FILE",
+        description = "Scenario file or built-in name.")
     private @Nullable Path scenario;
   }
 
@@ -47,7 +47,7 @@ final class RunSource {
     Path recording = source.recording;
     if (recording != null) {
       if (seed != null) {
-        throw new BadInputException("--seed goes with --scenario; a recording has its own");
+        throw new BadInputException("--seed requires --scenario; a recording contains its seed");
       }
       model.requireAbsent();
       return RecordingFile.read(recording).open(services, console);
@@ -55,7 +55,7 @@ final class RunSource {
     Path file = source.scenario;
     if (file == null) {
       throw new BadInputException(
-          "say which run: --scenario FILE with --seed N, or --recording FILE");
+          "no run specified; use --scenario FILE [--seed N] or --recording FILE");
     }
     return new InputRun(
         RunRequest.of(

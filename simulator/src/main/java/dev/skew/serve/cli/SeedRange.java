@@ -23,17 +23,17 @@ record SeedRange(long first, long last) {
     public SeedRange convert(String text) {
       Matcher matcher = FORM.matcher(text);
       if (!matcher.matches()) {
-        throw new TypeConversionException("'" + text + "' is no range of seeds; write 1..200");
+        throw new TypeConversionException("'" + text + "' is not a seed range such as 1..200");
       }
       SeedRange range =
           new SeedRange(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
       if (range.count() < 1) {
         throw new TypeConversionException(
-            "'" + text + "' ends before it begins; write " + range.last + ".." + range.first);
+            "'" + text + "' ends before it starts; use " + range.last + ".." + range.first);
       }
       if (range.count() > COUNT_MAX) {
         throw new TypeConversionException(
-            "'" + text + "' has " + range.count() + " seeds; at most " + COUNT_MAX + " are run");
+            "'" + text + "' has " + range.count() + " seeds; the limit is " + COUNT_MAX);
       }
       return range;
     }

@@ -13,11 +13,13 @@ import picocli.CommandLine.Spec;
     description = {
       "A deterministic sandbox of a distributed system.",
       "",
-      "Break a cluster in virtual time, see what it does, and have the same history again."
+      "Inject faults into a simulated cluster in virtual time, inspect its telemetry, and"
+          + " reproduce any run from its seed."
     },
     footer = {
       "",
-      "Exit codes: 0 met, 1 an expectation or a check failed, 2 bad input, 3 internal error."
+      "Get started: skew run truth-crisis, skew list, skew serve.",
+      "Exit codes: 0 passed, 1 an expectation or a check failed, 2 bad input, 3 internal error."
     })
 final class SkewCommand implements Runnable {
 
@@ -26,7 +28,7 @@ final class SkewCommand implements Runnable {
   @Option(
       names = "--debug",
       scope = CommandLine.ScopeType.INHERIT,
-      description = "Show where in the program an internal error happened.")
+      description = "Print the stack trace of an internal error.")
   private boolean debug;
 
   boolean isDebug() {
@@ -36,7 +38,7 @@ final class SkewCommand implements Runnable {
   @Override
   public void run() {
     if (spec != null) {
-      throw new ParameterException(spec.commandLine(), "what shall be done? Name a command");
+      throw new ParameterException(spec.commandLine(), "Missing command");
     }
   }
 }

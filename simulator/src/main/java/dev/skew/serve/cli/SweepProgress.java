@@ -35,7 +35,7 @@ final class SweepProgress {
     String remaining = summary.runs() == 0 ? "" : ", " + Words.waiting(left / rate) + " left";
     return String.format(
         Locale.ROOT,
-        "%,d of %,d runs, %d failed, %.1f a second%s",
+        "%,d of %,d runs, %d failed, %.1f runs/s%s",
         summary.runs(),
         summary.asked(),
         summary.failed(),

@@ -23,16 +23,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "test-rules",
     description = {
-      "Run tests of alert rules, in the files that promtool takes.",
+      "Run rule unit tests written for promtool test rules.",
       "",
-      "All groups are evaluated at the one interval of the file, from the same instant on, as"
-          + " promtool does it. Exit code 0 when every alert and expression is as expected."
+      "As in promtool, all groups are evaluated together at the evaluation_interval of the test"
+          + " file. The exit code is 1 if a test fails."
     })
 final class TestRulesCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files of tests.")
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test files or built-in names.")
   private List<Path> files = List.of();
 
   @Option(
@@ -40,8 +40,7 @@ final class TestRulesCommand implements Callable<Integer> {
       paramLabel = "2|3",
       converter = ModeConverter.class,
       defaultValue = "3",
-      description =
-          "Whose rules hold: those of Prometheus 2.42, or of 3; ${DEFAULT-VALUE} unless told.")
+      description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
   TestRulesCommand(Console console) {
@@ -53,7 +52,7 @@ final class TestRulesCommand implements Callable<Integer> {
     int checks = 0;
     int failures = 0;
     for (Path file : files) {
-      RuleTestReport report = run(file);
+      RuleTestReport report = run(InputFiles.locate(file, BuiltIns.Kind.RULE_TESTS));
       report.failures().forEach(console.out()::println);
       checks += report.checks();
       failures += report.failures().size();
@@ -93,7 +92,7 @@ final class TestRulesCommand implements Callable<Integer> {
       }
     }
     if (found.isEmpty()) {
-      throw new BadInputException(file + ": rule_files: no file is named " + pattern);
+      throw new BadInputException(file + ": rule_files: no file matches " + pattern);
     }
     found.sort(null);
     return found;

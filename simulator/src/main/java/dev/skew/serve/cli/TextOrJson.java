@@ -14,7 +14,7 @@ final class TextOrJson {
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "Results as text or json; ${DEFAULT-VALUE} unless told.")
+      description = "Output format: text or json (default: ${DEFAULT-VALUE}).")
   private Format format = Format.TEXT;
 
   boolean isJson() {

@@ -79,7 +79,7 @@ final class TextResults implements Results {
     if (!summary.isWhole()) {
       out.printf(
           Locale.ROOT,
-          "Stopped early: %,d of %,d runs were done.%n",
+          "Stopped early: %,d of %,d runs completed.%n",
           summary.runs(),
           summary.asked());
     }
@@ -114,7 +114,7 @@ final class TextResults implements Results {
         .ifPresent(
             seed ->
                 out.printf(
-                    "The smallest failing seed is %d. To have it again:%n  %s %d%n",
+                    "The smallest failing seed is %d. To reproduce it:%n  %s %d%n",
                     seed, replayCommand, seed));
     out.flush();
   }
@@ -145,7 +145,7 @@ final class TextResults implements Results {
       return;
     }
     out.println();
-    out.printf("%-13s%11s%11s%n", "Alerts", "fired", "over");
+    out.printf("Alerts%n  %11s%11s%11s%n", "pending", "firing", "ended");
     for (AlertEpisode each : alerts.episodes()) {
       OptionalLong fired = each.firedAtMillis();
       out.printf(
@@ -164,7 +164,7 @@ final class TextResults implements Results {
     List<Page> pages = alerts.pages().stream().filter(Page::isFiring).toList();
     if (!pages.isEmpty()) {
       out.println();
-      out.println("Pages");
+      out.println("Notifications");
       pages.forEach(page -> page(alerts, page));
     }
   }
@@ -173,7 +173,7 @@ final class TextResults implements Results {
     Set<String> names = new TreeSet<>();
     page.alerts().forEach(each -> names.add(each.labels().get(AlertTransition.ALERT_NAME)));
     out.printf(
-        "  %11s  %s is told of %s%n",
+        "  %11s  %s notified of %s%n",
         Words.clock(alerts.nanosAt(page.atMillis())),
         console.paint(Paint.STRONG, page.receiver()),
         String.join(", ", names));
@@ -250,7 +250,7 @@ final class TextResults implements Results {
       return;
     }
     out.println();
-    out.println("Measured");
+    out.println("Measurements (whole run, all workloads)");
     Map<String, Number> shown = new LinkedHashMap<>(measures);
     shown.entrySet().removeIf(TextResults::isFreeOfViolations);
     int width = shown.keySet().stream().mapToInt(String::length).max().orElse(0);
@@ -273,7 +273,7 @@ final class TextResults implements Results {
     out.printf("seed %d, trace hash %s%n", report.seed(), report.traceHash());
     out.printf(
         Locale.ROOT,
-        "%s s of virtual time in %.2f s, %,.0f times as fast; %s%n",
+        "%s s of virtual time in %.2f s, %,.0fx real time; %s%n",
         JsonNumbers.roundedSeconds(report.virtualNanos()).toPlainString(),
         wallSeconds,
         virtualSeconds / wallSeconds,
@@ -282,13 +282,13 @@ final class TextResults implements Results {
 
   private String metWord(ExpectationResult expectation) {
     if (expectation.scope() == Scope.NO_SEED) {
-      return console.paint(Paint.FAINT, "open   ");
+      return console.paint(Paint.FAINT, "skipped");
     }
     if (expectation.met()) {
       return console.paint(Paint.GOOD, "met    ");
     }
     return expectation.scope() == Scope.SOME_SEED
-        ? console.paint(Paint.FAINT, "not now")
+        ? console.paint(Paint.FAINT, "not hit")
         : console.paint(Paint.BAD, "NOT MET");
   }
 
@@ -314,7 +314,7 @@ final class TextResults implements Results {
       reasons
           .append(notMet > 0 ? ", " : "")
           .append(Words.count(report.violationCount(), "violation"))
-          .append(", the first ")
+          .append(", first: ")
           .append(first.invariant())
           .append(" at ")
           .append(Words.clock(first.atNanos()));

@@ -19,9 +19,9 @@ record Until(Duration sinceStart) {
     if (sinceStart.isZero() || sinceStart.compareTo(duration) > 0) {
       throw new BadInputException(
           option
-              + " must lie after 0s and not after "
+              + " must be greater than 0s and at most "
               + Quantities.duration(duration)
-              + ", where the scenario ends, got "
+              + " (the scenario duration), got "
               + this);
     }
   }

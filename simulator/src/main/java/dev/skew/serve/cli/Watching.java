@@ -21,21 +21,22 @@ final class Watching {
 
   @Option(
       names = "--alerts",
-      description = "Evaluate alert rules, and say when which alert was pending, fired, was over.")
+      description =
+          "Evaluate alert rules and report when alerts were pending, firing and resolved.")
   private boolean alerts;
 
   @Option(
       names = "--rules",
       paramLabel = "FILE",
       description =
-          "A rule file of Prometheus, for --alerts and for alerts that the scenario expects; the"
-              + " shipped rules unless told.")
+          "Prometheus rule file or built-in name, for --alerts and for the scenario's alert"
+              + " expectations. Repeatable (default: the built-in rules).")
   private List<Path> rules = List.of();
 
   @Option(
       names = "--routing",
       paramLabel = "FILE",
-      description = "An Alertmanager configuration for --alerts; pages go on call unless told.")
+      description = "Alertmanager configuration for --alerts (default: route by severity).")
   private @Nullable Path routing;
 
   @Option(
@@ -43,8 +44,8 @@ final class Watching {
       paramLabel = "FORMAT[=FILE]",
       converter = Export.Converter.class,
       description =
-          "Write the telemetry of the one run: openmetrics, which promtool makes into blocks;"
-              + " promtool, a test of the rules of --alerts; or parquet. Can be repeated.")
+          "Export the telemetry of a single run as openmetrics (for promtool tsdb), promtool (a rule"
+              + " unit test; requires --alerts) or parquet. Repeatable.")
   private List<Export> exports = List.of();
 
   private RuleFiles watchedBy = RuleFiles.NONE;
@@ -53,11 +54,11 @@ final class Watching {
   /** The monitoring system of a run, where one is wanted. */
   Optional<Monitoring> of(RunRequest request) throws BadInputException {
     if (!alerts && routing != null) {
-      throw new BadInputException("--routing is for --alerts; add it, or leave it out");
+      throw new BadInputException("--routing requires --alerts");
     }
     for (Export each : exports) {
       if (!alerts && each.form() == Export.Form.PROMTOOL) {
-        throw new BadInputException("--export promtool tests the rules of --alerts; add it");
+        throw new BadInputException("--export promtool requires --alerts");
       }
       each.requireFolder();
     }
@@ -77,7 +78,7 @@ final class Watching {
     }
     if (scenario.expect().stream().noneMatch(each -> each.probe() instanceof Probe.OfAlert)) {
       throw new BadInputException(
-          "--rules is for --alerts, or for a scenario that expects alerts; add either");
+          "--rules requires --alerts or a scenario with alert expectations");
     }
     List<RuleGroup> groups = RuleFiles.read(rules, scenario.model()).groups();
     return new RunListener() {

@@ -20,7 +20,7 @@ final class WhichRun {
       names = "--at",
       paramLabel = "T",
       converter = Until.Converter.class,
-      description = "Ask at this virtual instant, such as 90s or 5m, instead of at the end.")
+      description = "Virtual time to inspect, such as 90s or 5m (default: the end of the run).")
   private @Nullable Until at;
 
   /** Whether a scenario or a recording was named. */
@@ -54,7 +54,7 @@ final class WhichRun {
     console.clearLive();
     if (report.virtualNanos() < endNanos) {
       String when = Words.clock(report.virtualNanos());
-      console.err().println("a promise was broken at " + when + ": that is where the run stands");
+      console.err().println("the run stopped at " + when + " because an invariant was violated");
     }
     return report;
   }

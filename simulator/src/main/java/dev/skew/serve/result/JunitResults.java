@@ -21,7 +21,7 @@ import javax.xml.stream.XMLStreamWriter;
  */
 public final class JunitResults implements Results {
 
-  private static final String INVARIANTS = "no invariant is broken";
+  private static final String INVARIANTS = "no invariant is violated";
 
   private final PrintStream out;
   private final List<Suite> suites = new ArrayList<>();

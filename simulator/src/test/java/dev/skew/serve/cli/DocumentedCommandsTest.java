@@ -35,7 +35,7 @@ class DocumentedCommandsTest {
 
   private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", ".skew");
 
-  private static final String PROGRAM = "./skew ";
+  private static final String PROGRAM = "skew ";
   private static final String SCENARIOS = "skew.scenarios";
 
   /** As a shell splits a line. */
@@ -57,7 +57,7 @@ class DocumentedCommandsTest {
   @Test
   void documentedCommandsAndExpectedResultsMatch() throws IOException {
     assertThat(ExpectedResult.byCommand().keySet())
-        .as("commands in %s", ExpectedResult.FILE)
+        .as("commands in %s", ExpectedResult.DIRECTORY)
         .containsExactlyInAnyOrderElementsOf(allCommands());
   }
 
@@ -106,7 +106,7 @@ class DocumentedCommandsTest {
         arguments.add(word.substring(1, word.length() - 1));
       } else if (word.matches("\\d+\\.\\.\\d+")) {
         // Seed 3 is the first to show the violation that the unsafe example expects.
-        arguments.add(command.contains("/unsafe/") ? "1..3" : "1..2");
+        arguments.add(command.contains("unsafe/") ? "1..3" : "1..2");
       } else if (word.contains("*")) {
         arguments.addAll(matching(word));
       } else if (word.matches(".*\\.(ya?ml|drill)|.+/.+\\.jsonl")) {

@@ -47,7 +47,9 @@ final class Terminal {
             "1.2.3",
             "./skew",
             () -> clockNanos.addAndGet(1_000_000_000L));
-    Console console = new Console(typed, stream(out), stream(err), isWatched, isWatched, isWatched);
+    Console console =
+        new Console(
+            typed, stream(out), stream(err), isWatched, isWatched, isWatched, isWatched ? 80 : 0);
     int exitCode = new Main(services, console).run(arguments);
     return new Answer(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
