@@ -58,9 +58,9 @@ final class RuleFileReader {
         group.fields("name", "interval", "query_offset", "limit", "labels", "rules");
     String name = text(fields, "name");
     if (name.isEmpty()) {
-      group.reject("needs name: it must not be empty");
+      group.reject("name is required and must not be empty");
     } else if (!names.add(name)) {
-      reject(fields, "name", "there is another group of this name in the file; rename one");
+      reject(fields, "name", "duplicate group name; names must be unique within a file");
     }
     long interval = duration(fields, "interval");
     Map<String, YamlValue> shared = labels(fields, "labels");
@@ -88,7 +88,7 @@ final class RuleFileReader {
     if (limit.isEmpty() || limit.matches("[0-9]{1,9}")) {
       return limit.isEmpty() ? 0 : Integer.parseInt(limit);
     }
-    reject(fields, "limit", "must be a whole number, 0 for no limit, got " + limit);
+    reject(fields, "limit", "must be a non-negative integer (0 for no limit), got " + limit);
     return 0;
   }
 
@@ -99,8 +99,8 @@ final class RuleFileReader {
     if (isRecording == fields.containsKey("alert")) {
       rule.reject(
           isRecording
-              ? "has both record and alert; make two rules of it"
-              : "needs either record, to keep a series, or alert");
+              ? "only one of record and alert may be set; split it into two rules"
+              : "one of record or alert is required");
     }
     Expr expression = expression(rule, fields);
     Map<String, YamlValue> labels = new TreeMap<>(shared);
@@ -129,7 +129,7 @@ final class RuleFileReader {
               + name);
     }
     for (String key : List.of("for", "keep_firing_for", "annotations")) {
-      reject(fields, key, "belongs to alerts; a recording rule has none");
+      reject(fields, key, "is valid only in alerting rules, not in recording rules");
     }
     Map<String, String> values = new TreeMap<>();
     labels.forEach((label, value) -> values.put(label, value.text()));
@@ -141,14 +141,14 @@ final class RuleFileReader {
   private @Nullable Expr expression(YamlValue rule, Map<String, YamlValue> fields) {
     YamlValue source = fields.get("expr");
     if (source == null || source.text().isBlank()) {
-      rule.reject("needs expr: a PromQL expression");
+      rule.reject("expr is required (a PromQL expression)");
       return null;
     }
     String text = source.text();
     try {
       return engine.parse(text);
     } catch (PromqlParseException e) {
-      source.reject(e.offset(), "is no PromQL: " + e.reason());
+      source.reject(e.offset(), "invalid PromQL: " + e.reason());
       return null;
     }
   }
@@ -161,8 +161,8 @@ final class RuleFileReader {
           if (!LABEL_NAME.matcher(name).matches() || name.equals(Labels.NAME)) {
             each.rejectKey(
                 name.equals(Labels.NAME)
-                    ? "may not be set; the name of a metric belongs in record"
-                    : "is no name of a label: letters, digits and _, and no digit first");
+                    ? "must not be set; use record to name the metric"
+                    : "invalid label name; use letters, digits and _, and do not start with a digit");
           }
         });
     return labels;
@@ -175,7 +175,7 @@ final class RuleFileReader {
           try {
             templates.put(name, AlertTemplate.parse(alert, value.text()));
           } catch (TemplateException e) {
-            value.reject(e.offset(), "is no template: " + e.getMessage());
+            value.reject(e.offset(), "invalid template: " + e.getMessage());
           }
         });
     return templates;

@@ -67,7 +67,7 @@ public enum RulePack {
     try {
       return RuleFile.read(fileName, text(directory), RuleFile.Dialect.DEFAULT).groups();
     } catch (BadFileException e) {
-      throw new IllegalStateException("a shipped rule file is wrong: " + e.getMessage(), e);
+      throw new IllegalStateException("invalid built-in rule file: " + e.getMessage(), e);
     }
   }
 
@@ -80,7 +80,7 @@ public enum RulePack {
   public String text(String directory) {
     try (InputStream in = RulePack.class.getResourceAsStream(directory + fileName)) {
       if (in == null) {
-        throw new IllegalStateException("the program was built without its rules/" + fileName);
+        throw new IllegalStateException("missing built-in rule file rules/" + fileName);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -35,7 +35,7 @@ final class ClockSkew implements Dashboard {
 
   @Override
   public String title() {
-    return "Clock skew monitor";
+    return "Clock Skew Monitor";
   }
 
   @Override
@@ -56,17 +56,17 @@ final class ClockSkew implements Dashboard {
       }
     }
     return new Panel(
-        "Offsets from the median",
+        "Clock Skew Heatmap",
         Panel.Form.HEATMAP,
-        "warn 100 ms, alert 200 ms, page 500 ms",
+        "offset from median: warn 100 ms, alert 200 ms, page 500 ms",
         columns,
         Readings.join(offsets));
   }
 
   private static Panel machines(Readings readings) {
     return Panel.table(
-        "Machines",
-        List.of("offset", "largest in 24 h", "drift", "kept by NTP"),
+        "Node Clock Offsets",
+        List.of("offset", "24h max", "drift", "NTP synchronized"),
         Readings.join(
             List.of(
                 ofMachines(readings, Unit.OFFSET_SECONDS, OFFSETS, NOW),

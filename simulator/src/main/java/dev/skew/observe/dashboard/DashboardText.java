@@ -60,7 +60,7 @@ public final class DashboardText {
       String target = panel.target().isEmpty() ? "" : "  (" + panel.target() + ")";
       text.append('\n').append(ink.title(panel.title())).append(ink.remark(target)).append('\n');
       if (panel.rows().isEmpty()) {
-        text.append("  nothing of this kind here\n");
+        text.append("  no data\n");
       } else {
         lines(panel).forEach(line -> text.append("  ").append(line).append('\n'));
       }

@@ -54,6 +54,6 @@ public final class Dashboards {
       }
     }
     throw new IllegalArgumentException(
-        "no dashboard " + name + "; there are " + String.join(", ", titles().keySet()));
+        "unknown dashboard \"" + name + "\"; expected one of " + String.join(", ", titles().keySet()));
   }
 }

@@ -36,7 +36,7 @@ final class LogicalClocks implements Dashboard {
 
   @Override
   public String title() {
-    return "Logical clock inspector";
+    return "Logical Clock Inspector";
   }
 
   @Override
@@ -44,8 +44,8 @@ final class LogicalClocks implements Dashboard {
     return List.of(
         gaps(readings),
         Panel.table(
-            "Nodes",
-            List.of("largest jump, last hour", "hybrid clock ahead of the wall's"),
+            "Logical Clock Health",
+            List.of("max counter jump (1h)", "HLC ahead of wall clock"),
             Readings.join(
                 List.of(
                     readings.figures(ClockSkew::machine, Unit.COUNT, JUMP, JUMPS),
@@ -65,7 +65,7 @@ final class LogicalClocks implements Dashboard {
             });
     Set<String> members = new TreeSet<>(byMember.keySet());
     return Panel.table(
-        "Events of each member that a node has not heard of",
+        "Vector Clock Gaps",
         List.copyOf(members),
         Readings.join(new ArrayList<>(byMember.values())));
   }

@@ -43,14 +43,14 @@ final class MessageFlow implements Dashboard {
 
   @Override
   public String title() {
-    return "Message flow";
+    return "Message Flow Reality Check";
   }
 
   @Override
   public List<Panel> panels(Readings readings) {
     return List.of(
         Panel.table(
-            "Latency, by who asks whom",
+            "Latency Percentiles",
             List.of("p50", "p99", "p99.9", "lost"),
             Readings.join(
                 List.of(
@@ -58,7 +58,7 @@ final class MessageFlow implements Dashboard {
                     quantile(readings, "0.99"),
                     quantile(readings, "0.999"),
                     readings.figures(MessageFlow::path, Unit.SHARE, LOSS, LOST)))),
-        Panel.bars("Distribution, last hour", "", distribution(readings)));
+        Panel.bars("Message Latency Distribution", "", distribution(readings)));
   }
 
   private static Map<String, Figure> quantile(Readings readings, String rank) {

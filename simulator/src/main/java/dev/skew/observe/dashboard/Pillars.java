@@ -17,42 +17,42 @@ final class Pillars implements Dashboard {
 
   @Override
   public String title() {
-    return "The four pillars of time";
+    return "Four Pillars of Time Visibility";
   }
 
   @Override
   public List<Panel> panels(Readings readings) {
     return List.of(
         Panel.figures(
-            "Clock health",
+            "Clock Health",
             "within 100 ms",
             new Row(
-                "largest offset",
+                "max clock offset",
                 readings.figure(Unit.SECONDS, ClockSkew.OFFSETS, ClockSkew.LARGEST)),
             new Row(
-                "clocks that nobody keeps right",
+                "unsynchronized clocks",
                 readings.figure(Unit.COUNT, NONE_WANTED, NOT_SYNCHRONIZED))),
         Panel.figures(
-            "Message reality",
-            "below 1 in 1,000 lost",
-            new Row("p99", readings.figure(Unit.SECONDS, Limits.NONE, MessageFlow.P99_ANYWHERE)),
+            "Message Reality",
+            "loss below 0.1 %",
+            new Row("p99 latency", readings.figure(Unit.SECONDS, Limits.NONE, MessageFlow.P99_ANYWHERE)),
             new Row(
-                "lost", readings.figure(Unit.SHARE, MessageFlow.LOSS, MessageFlow.LOST_ANYWHERE))),
+                "message loss", readings.figure(Unit.SHARE, MessageFlow.LOSS, MessageFlow.LOST_ANYWHERE))),
         Panel.figures(
-            "Order",
+            "Ordering Verification",
             "at most one leader",
-            new Row("leaders at once", readings.figure(Unit.COUNT, Limits.above(1, 1), LEADERS)),
+            new Row("leaders", readings.figure(Unit.COUNT, Limits.above(1, 1), LEADERS)),
             new Row(
-                "hybrid clocks ahead of the wall's",
+                "HLC ahead of wall clock",
                 readings.figure(Unit.SECONDS, LogicalClocks.HYBRID, AHEAD))),
         Panel.figures(
-            "Timeouts",
-            "70 % answered in time",
+            "Timeout Effectiveness",
+            "at least 70 % within timeout",
             new Row(
-                "answered in time",
+                "within timeout",
                 readings.figure(Unit.SHARE, Timeouts.EFFECTIVENESS, Timeouts.IN_TIME_ANYWHERE)),
             new Row(
-                "retries against the last hour's",
+                "retry rate multiplier",
                 readings.figure(Unit.FACTOR, RetryStorm.STORM, RetryStorm.MULTIPLIER))));
   }
 }

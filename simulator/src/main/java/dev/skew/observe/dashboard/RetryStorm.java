@@ -40,24 +40,24 @@ final class RetryStorm implements Dashboard {
 
   @Override
   public String title() {
-    return "Retry storm radar";
+    return "Retry Storm Radar";
   }
 
   @Override
   public List<Panel> panels(Readings readings) {
     return List.of(
         Panel.figures(
-            "Retries, as a multiple of the last hour's",
-            "below 2",
+            "Retry Rate Multiplier",
+            "below 2x the 1h baseline",
             new Row("all layers", readings.figure(Unit.FACTOR, STORM, MULTIPLIER))),
         Panel.table(
-            "Layers",
-            List.of("retries", "requests for each of a user's"),
+            "Storm Components",
+            List.of("retries", "amplification"),
             Readings.join(
                 List.of(
                     readings.figures(RetryStorm::layer, Unit.PER_SECOND, Limits.NONE, RETRIES),
                     readings.figures(RetryStorm::layer, Unit.FACTOR, AMPLIFIED, AMPLIFICATION)))),
-        Panel.table("Circuit breakers", List.of("failed calls"), breakers(readings)));
+        Panel.table("Circuit Breaker Status", List.of("failure rate"), breakers(readings)));
   }
 
   private static String layer(Labels labels) {
@@ -79,7 +79,7 @@ final class RetryStorm implements Dashboard {
               boolean isOpen = states.containsKey(name + " open");
               boolean isOff = states.containsKey(name + " disabled");
               boolean shouldOpen = !isOpen && failures.value() >= OPENS_AT;
-              String state = isOpen ? "open" : isOff ? "off" : "closed";
+              String state = isOpen ? "open" : isOff ? "disabled" : "closed";
               Severity severity = shouldOpen ? Severity.ALERT : Severity.OK;
               double share = failures.value() < 0 ? Double.NaN : failures.value(); // too few calls
               rows.add(

@@ -26,35 +26,35 @@ final class Standup implements Dashboard {
 
   @Override
   public String title() {
-    return "Morning health check";
+    return "Daily Standup Dashboard";
   }
 
   @Override
   public List<Panel> panels(Readings readings) {
     return List.of(
         Panel.figures(
-            "What is our largest clock skew?",
+            "What's our maximum clock skew?",
             "below 100 ms",
-            new Row("now", readings.figure(Unit.SECONDS, ClockSkew.OFFSETS, ClockSkew.LARGEST)),
+            new Row("current", readings.figure(Unit.SECONDS, ClockSkew.OFFSETS, ClockSkew.LARGEST)),
             new Row(
-                "in 24 hours",
+                "24h max",
                 readings.figure(Unit.SECONDS, ClockSkew.OFFSETS, ClockSkew.LARGEST_OF_DAY)),
             new Row(
-                "above the best of the last hour",
+                "increase over 1h min",
                 readings.figure(Unit.SECONDS, GROWTH, SKEW_TREND))),
         Panel.figures(
-            "How many requests went through timeout and retry?",
-            "no storm",
-            new Row("in 24 hours", readings.figure(Unit.COUNT, Limits.NONE, LOOPS)),
+            "How many timeout-retry loops yesterday?",
+            "no retry storms",
+            new Row("retries (24h)", readings.figure(Unit.COUNT, Limits.NONE, LOOPS)),
             new Row(
-                "that helped", readings.figure(Unit.SHARE, Limits.warnBelow(0.9), LOOPS_MENDED)),
+                "successful", readings.figure(Unit.SHARE, Limits.warnBelow(0.9), LOOPS_MENDED)),
             new Row("storms", readings.figure(Unit.COUNT, Limits.above(0, 2), STORMS))),
         Panel.figures(
-            "Did anybody write the same thing at the same time?",
-            "nothing left to people",
-            new Row("conflicts", readings.figure(Unit.COUNT, Limits.NONE, TruthHealth.CONFLICTS)),
+            "Any concurrent writes to same entity?",
+            "no manual merges",
+            new Row("conflicts (24h)", readings.figure(Unit.COUNT, Limits.NONE, TruthHealth.CONFLICTS)),
             new Row(
-                "left to people",
+                "manual merges needed",
                 readings.figure(Unit.COUNT, Limits.above(0, 10), TruthHealth.MANUAL))));
   }
 }

@@ -53,20 +53,20 @@ final class Timeouts implements Dashboard {
 
   @Override
   public String title() {
-    return "Timeout effectiveness";
+    return "Timeout Effectiveness Grid";
   }
 
   @Override
   public List<Panel> panels(Readings readings) {
     return List.of(
         Panel.table(
-            "Outcomes, last hour",
-            List.of("sent", "answered in time"),
+            "Timeout Outcome Matrix",
+            List.of("sent (1h)", "within timeout"),
             Readings.join(
                 List.of(
                     readings.figures(Timeouts::path, Unit.COUNT, Limits.NONE, SENT),
                     readings.figures(Timeouts::path, Unit.SHARE, EFFECTIVENESS, IN_TIME)))),
-        Panel.table("Timeout ladder", List.of("configured", "recommended"), ladder(readings)));
+        Panel.table("Timeout Ladder", List.of("configured", "recommended"), ladder(readings)));
   }
 
   private static List<Row> ladder(Readings readings) {
@@ -83,19 +83,19 @@ final class Timeouts implements Dashboard {
 
   private static Row step(String path, Figure timeout, Figure optimal) {
     if (!optimal.isKnown()) {
-      return new Row(path, List.of(timeout, optimal), "no traffic to judge it by");
+      return new Row(path, List.of(timeout, optimal), "no traffic");
     }
     double ratio = timeout.value() / optimal.value();
     if (ratio < 1) {
       Severity severity = ratio < 0.5 ? Severity.ALERT : Severity.WARN;
       return new Row(
-          path, List.of(timeout.with(severity), optimal), "too short: callers give up, and retry");
+          path, List.of(timeout.with(severity), optimal), "too short: causes premature timeouts and retries");
     }
     if (ratio > WASTE) {
       return new Row(
           path,
           List.of(timeout.with(Severity.OK), optimal),
-          "too long: callers wait for what does not come");
+          "too long: delays failure detection");
     }
     return new Row(path, List.of(timeout.with(Severity.OK), optimal), "");
   }

@@ -95,7 +95,7 @@ public final class Trend {
     double growth = now.value() - before.value();
     double larger = Math.max(Math.abs(now.value()), Math.abs(before.value()));
     if (Math.abs(growth) <= CHANCE * larger) {
-      return "as before";
+      return "unchanged";
     }
     return growth > 0 == (now.unit() == Unit.SHARE) ? "better" : "worse";
   }

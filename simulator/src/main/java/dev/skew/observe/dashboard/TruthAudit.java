@@ -20,7 +20,7 @@ final class TruthAudit implements Dashboard {
 
   @Override
   public String title() {
-    return "Daily truth audit";
+    return "Daily Truth Audit";
   }
 
   @Override
@@ -30,25 +30,25 @@ final class TruthAudit implements Dashboard {
             "Any partitioned nodes?",
             "0",
             new Row(
-                "members without a leader", readings.figure(Unit.COUNT, NOT_ONE, WITHOUT_LEADER)),
+                "etcd members without a leader", readings.figure(Unit.COUNT, NOT_ONE, WITHOUT_LEADER)),
             new Row(
-                "stores that another one holds for down",
+                "store nodes marked down by a peer",
                 readings.figure(Unit.COUNT, NOT_ONE, HELD_FOR_DOWN))),
         Panel.figures(
             "Any version mismatch?",
             "0",
             new Row(
-                "versions beside the first",
+                "extra versions running",
                 readings.figure(Unit.COUNT, Limits.above(0, 1), MORE_VERSIONS))),
         Panel.figures(
-            "Largest replica staleness?",
+            "Max replica staleness?",
             "below 3 s",
-            new Row("replicas", readings.figure(Unit.SECONDS, Limits.above(3, 5), STALENESS))),
+            new Row("most stale replica", readings.figure(Unit.SECONDS, Limits.above(3, 5), STALENESS))),
         Panel.figures(
-            "Conflict backlog?",
+            "Conflict backlog size?",
             "0",
             new Row(
-                "objects that nobody has merged",
+                "unresolved conflicts",
                 readings.figure(Unit.COUNT, Limits.above(0, 50), BACKLOG))));
   }
 }

@@ -67,56 +67,56 @@ final class TruthHealth implements Dashboard {
 
   @Override
   public String title() {
-    return "Truth health monitor";
+    return "Truth Health Monitor";
   }
 
   @Override
   public List<Panel> panels(Readings readings) {
     return List.of(
         Panel.figures(
-            "Write quorum failures",
+            "Write Quorum Failures",
             "below 1 %",
             new Row("quorum store", readings.figure(Unit.SHARE, FAILURES, STORE_FAILURES)),
-            new Row("consensus group", readings.figure(Unit.SHARE, FAILURES, CONSENSUS_FAILURES))),
+            new Row("etcd", readings.figure(Unit.SHARE, FAILURES, CONSENSUS_FAILURES))),
         Panel.figures(
-            "p99 consistency lag",
+            "P99 Consistency Lag",
             "below 5 s",
-            new Row("replicas", readings.figure(Unit.SECONDS, Limits.above(3, 5), LAG_P99)),
+            new Row("replica lag", readings.figure(Unit.SECONDS, Limits.above(3, 5), LAG_P99)),
             new Row(
-                "replicas that apply nothing",
+                "stopped MySQL replicas",
                 readings.figure(Unit.COUNT, Limits.above(0, 0), SILENT_REPLICAS))),
         Panel.figures(
-            "Fork length",
+            "Fork Length",
             "at most 1 entry",
             new Row(
-                "entries without a leader",
+                "uncommitted entries without a leader",
                 readings.figure(Unit.COUNT, Limits.above(1, 2), FORK_LENGTH))),
         Panel.figures(
-            "Byzantine alerts",
+            "Byzantine Alerts",
             "0",
             new Row(
-                "nodes in quarantine",
+                "quarantined nodes",
                 readings.figure(Unit.COUNT, Limits.above(0, 1), QUARANTINED))),
         Panel.figures(
-            "Conflicts in 24 hours",
-            "at most 10 for people",
-            new Row("found", readings.figure(Unit.COUNT, Limits.NONE, CONFLICTS)),
-            new Row("resolved alone", readings.figure(Unit.COUNT, Limits.NONE, RESOLVED)),
-            new Row("left to people", readings.figure(Unit.COUNT, Limits.above(10, 50), MANUAL))),
+            "Conflict Resolution",
+            "at most 10 manual per day",
+            new Row("conflicts (24h)", readings.figure(Unit.COUNT, Limits.NONE, CONFLICTS)),
+            new Row("auto-resolved", readings.figure(Unit.COUNT, Limits.NONE, RESOLVED)),
+            new Row("manual", readings.figure(Unit.COUNT, Limits.above(10, 50), MANUAL))),
         Panel.bars(
-            "Versions",
-            "at most 2 at a time",
+            "Version Distribution",
+            "at most 2 versions",
             readings.rows("app_version", Unit.SHARE, Limits.NONE, VERSION_SHARES)),
         Panel.figures(
-            "Truth confidence",
+            "Truth Confidence Score",
             "above 99 %",
             new Row(
-                "product of the shares that are well",
+                "overall score",
                 readings.figure(Unit.SHARE, SCORE, CONFIDENCE)),
-            new Row("store writes on a quorum", readings.figure(Unit.SHARE, SCORE, PLACED)),
-            new Row("consensus writes that succeed", readings.figure(Unit.SHARE, SCORE, AGREED)),
-            new Row("members that know a leader", readings.figure(Unit.SHARE, SCORE, LED)),
-            new Row("freshness of replicas", readings.figure(Unit.SHARE, SCORE, FRESH)),
-            new Row("nodes not in quarantine", readings.figure(Unit.SHARE, SCORE, TRUSTED))));
+            new Row("store write success rate", readings.figure(Unit.SHARE, SCORE, PLACED)),
+            new Row("etcd write success rate", readings.figure(Unit.SHARE, SCORE, AGREED)),
+            new Row("etcd members with a leader", readings.figure(Unit.SHARE, SCORE, LED)),
+            new Row("replica freshness", readings.figure(Unit.SHARE, SCORE, FRESH)),
+            new Row("nodes not quarantined", readings.figure(Unit.SHARE, SCORE, TRUSTED))));
   }
 }

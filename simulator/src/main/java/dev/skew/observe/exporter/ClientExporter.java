@@ -12,7 +12,7 @@ public final class ClientExporter implements Exporter {
   static final Metric DURATION =
       Metric.histogram(
           "http_client_request_duration_seconds",
-          "From a request to its answer, or to the client's patience's end.");
+          "Duration of client requests, until the response or the client timeout.");
 
   private final ClientCounters counters;
   private final Labels answered;

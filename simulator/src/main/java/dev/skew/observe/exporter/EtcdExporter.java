@@ -25,51 +25,51 @@ import java.util.Map;
 public final class EtcdExporter implements Exporter {
 
   static final Metric HAS_LEADER =
-      Metric.gauge("etcd_server_has_leader", "Whether the member knows a leader: 1 or 0.");
+      Metric.gauge("etcd_server_has_leader", "Whether the member has a leader (1) or not (0).");
   static final Metric IS_LEADER =
-      Metric.gauge("etcd_server_is_leader", "Whether the member takes itself for the leader.");
+      Metric.gauge("etcd_server_is_leader", "Whether the member considers itself the leader (1) or not (0).");
   static final Metric LEADER_CHANGES =
-      Metric.counter("etcd_server_leader_changes_seen_total", "New leaders that the member saw.");
+      Metric.counter("etcd_server_leader_changes_seen_total", "Total number of leader changes seen by the member.");
   static final Metric COMMITTED =
       Metric.gauge("etcd_server_proposals_committed_total", "Index of the last committed entry.");
   static final Metric APPLIED =
       Metric.gauge("etcd_server_proposals_applied_total", "Index of the last applied entry.");
   static final Metric PENDING =
-      Metric.gauge("etcd_server_proposals_pending", "Proposals that wait to be applied.");
+      Metric.gauge("etcd_server_proposals_pending", "Number of proposals waiting to be applied.");
   static final Metric FAILED =
-      Metric.counter("etcd_server_proposals_failed_total", "Proposals that came to nothing.");
+      Metric.counter("etcd_server_proposals_failed_total", "Total number of failed proposals.");
   static final Metric HEARTBEAT_FAILURES =
       Metric.counter(
           "etcd_server_heartbeat_send_failures_total",
-          "Heartbeats that a leader sent too late, because its disk or processor is slow.");
+          "Total number of leader heartbeats sent late because of a slow disk or CPU.");
   static final Metric VERSION =
-      Metric.gauge("etcd_server_version", "1, with the version as a label.");
-  static final Metric ID = Metric.gauge("etcd_server_id", "1, with the member's id as a label.");
+      Metric.gauge("etcd_server_version", "Server version, as a label. Always 1.");
+  static final Metric ID = Metric.gauge("etcd_server_id", "Member ID, as a label. Always 1.");
   static final Metric ROUND_TRIP =
       Metric.histogram(
           "etcd_network_peer_round_trip_time_seconds",
-          "Round trips to a peer, looked at every half minute.");
+          "Round-trip time to a peer, probed every 30 seconds.");
   static final Metric SENT_FAILURES =
       Metric.counter(
-          "etcd_network_peer_sent_failures_total", "Messages to a peer that could not be sent.");
+          "etcd_network_peer_sent_failures_total", "Total number of failed sends to a peer.");
   static final Metric SENT_BYTES =
-      Metric.counter("etcd_network_peer_sent_bytes_total", "Bytes sent to a peer.");
+      Metric.counter("etcd_network_peer_sent_bytes_total", "Total number of bytes sent to a peer.");
   static final Metric RECEIVED_BYTES =
-      Metric.counter("etcd_network_peer_received_bytes_total", "Bytes received from a peer.");
+      Metric.counter("etcd_network_peer_received_bytes_total", "Total number of bytes received from a peer.");
   static final Metric ACTIVE_PEERS =
       Metric.gauge("etcd_network_active_peers", "Whether a peer is connected.");
   static final Metric DISCONNECTED =
       Metric.counter(
-          "etcd_network_disconnected_peers_total", "How often the connection to a peer broke.");
+          "etcd_network_disconnected_peers_total", "Total number of disconnections from a peer.");
   static final Metric FSYNC =
       Metric.histogram(
-          "etcd_disk_wal_fsync_duration_seconds", "How long syncs of the write-ahead log took.");
+          "etcd_disk_wal_fsync_duration_seconds", "Latency of write-ahead log fsync calls.");
   static final Metric DB_SIZE =
       Metric.gauge("etcd_mvcc_db_total_size_in_bytes", "Size of the database on disk.");
   static final Metric DB_IN_USE =
-      Metric.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "What of it holds keys.");
+      Metric.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the database logically in use.");
   static final Metric HANDLED =
-      Metric.counter("grpc_server_handled_total", "Calls that were answered, by code.");
+      Metric.counter("grpc_server_handled_total", "Total number of RPCs completed on the server, by status code.");
 
   private static final Labels V3_4 = Labels.of("server_version", "3.4.23");
   private static final Labels V3_5 = Labels.of("server_version", "3.5.17");

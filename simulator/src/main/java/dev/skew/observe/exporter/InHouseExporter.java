@@ -32,48 +32,49 @@ public final class InHouseExporter implements Exporter {
   static final Metric LAG =
       Metric.gauge(
           "mysql_slave_lag_seconds",
-          "Seconds_Behind_Source; missing while the SQL thread stands, 0 while the link is cut.");
+          "Seconds_Behind_Source. Absent while the SQL thread is stopped; 0 during a partition.");
 
   static final Metric CONFLICTS =
-      Metric.counter("conflicts_total", "Conflicting versions that the node found.");
+      Metric.counter("conflicts_total", "Total number of conflicts detected by the node.");
   static final Metric CONFLICTS_RESOLVED =
-      Metric.counter("conflicts_resolved_total", "Conflicts that were merged, and by whom.");
+      Metric.counter("conflicts_resolved_total", "Total number of conflicts resolved, by resolver.");
   static final Metric CONFLICTS_MANUAL =
-      Metric.counter("conflicts_manual_total", "Conflicts that no policy could merge.");
+      Metric.counter("conflicts_manual_total", "Total number of conflicts queued for a manual merge.");
   static final Metric QUORUM_WRITES =
-      Metric.counter("quorum_writes_total", "Writes that the node coordinated, by their result.");
+      Metric.counter("quorum_writes_total", "Total number of writes coordinated by the node, by result.");
   static final Metric COMMIT_WAIT =
-      Metric.counter("commit_wait_seconds_total", "Time that writes waited for clocks.");
+      Metric.counter("commit_wait_seconds_total", "Total time writes spent waiting out clock uncertainty.");
   static final Metric QUARANTINED =
-      Metric.gauge("quarantined_node", "1 for a member that is in quarantine, as the node knows.");
+      Metric.gauge("quarantined_node", "1 for each member that the node knows to be quarantined.");
   static final Metric APP_INFO =
-      Metric.gauge("app_info", "1, with the version that runs as a label.");
+      Metric.gauge("app_info", "Running application version, as a label. Always 1.");
 
   static final Metric BACKLOG =
       Metric.gauge(
-          "conflict_backlog", "Conflicts that wait to be merged, and the node answers for.");
+          "conflict_backlog", "Number of unresolved conflicts that the node is responsible for.");
   static final Metric DOWN_MEMBERS =
-      Metric.gauge("store_down_members", "Members that the node takes to be down.");
+      Metric.gauge("store_down_members", "Number of peers that the node has marked down.");
   static final Metric EVENTS =
-      Metric.gauge("vector_clock_counter", "Events of a member that the node's rows know of.");
+      Metric.gauge("vector_clock_counter", "Vector clock counter of a member, as recorded in the node's rows.");
   static final Metric HYBRID_AHEAD =
       Metric.gauge(
           "hlc_ahead_seconds",
-          "How far the node's hybrid logical clock is ahead of the machine's, because of others.");
+          "Time by which peer timestamps have pushed the hybrid logical clock past the"
+ + " wall clock.");
   static final Metric UNCOMMITTED =
       Metric.gauge(
-          "raft_uncommitted_entries", "Entries in the member's log that it cannot commit yet.");
+          "raft_uncommitted_entries", "Number of uncommitted entries in the member's log.");
 
   static final Metric REQUESTS =
-      Metric.counter("requests_total", "Requests that reached a layer, retries apart.");
+      Metric.counter("requests_total", "Total number of requests per layer, split into first attempts and retries.");
   static final Metric DURATION =
       Metric.histogram(
-          "http_request_duration_seconds", "From a request to its answer, as the caller sees it.");
+          "http_request_duration_seconds", "Request latency as measured by the caller.");
   static final Metric TIMEOUT =
-      Metric.gauge("request_timeout_seconds", "After which the caller gives an attempt up.");
-  static final Metric SENT = Metric.counter("messages_sent_total", "Requests that were sent.");
+      Metric.gauge("request_timeout_seconds", "Configured timeout per attempt.");
+  static final Metric SENT = Metric.counter("messages_sent_total", "Total number of requests sent.");
   static final Metric RECEIVED =
-      Metric.counter("messages_received_total", "Answers to them that came back.");
+      Metric.counter("messages_received_total", "Total number of responses received.");
 
   private static final double NANOS = 1e9;
 

@@ -21,27 +21,27 @@ import java.util.function.Function;
  */
 public final class MysqlExporter implements Exporter {
 
-  static final Metric UP = Metric.gauge("mysql_up", "Whether the server answers its exporter.");
+  static final Metric UP = Metric.gauge("mysql_up", "Whether the MySQL server is up.");
   static final Metric READ_ONLY =
-      Metric.untyped("mysql_global_variables_read_only", "Whether the server refuses writes.");
+      Metric.untyped("mysql_global_variables_read_only", "Whether the server is read-only.");
   static final Metric SECONDS_BEHIND =
       Metric.untyped(
           "mysql_slave_status_seconds_behind_master",
-          "How far the SQL thread is behind what was received; missing while it stands.");
+          "Lag of the SQL thread behind the relay log. Absent while the thread is stopped.");
   static final Metric IO_RUNNING =
       Metric.untyped(
-          "mysql_slave_status_slave_io_running", "Whether the I/O thread is connected: 1 or 0.");
+          "mysql_slave_status_slave_io_running", "Whether the I/O thread is connected (1) or not (0).");
   static final Metric SQL_RUNNING =
-      Metric.untyped("mysql_slave_status_slave_sql_running", "Whether the SQL thread runs.");
+      Metric.untyped("mysql_slave_status_slave_sql_running", "Whether the SQL thread is running.");
   static final Metric SQL_DELAY =
-      Metric.untyped("mysql_slave_status_sql_delay", "The delay in seconds that is wanted.");
+      Metric.untyped("mysql_slave_status_sql_delay", "Configured replication delay in seconds.");
 
   static final Metric HEARTBEAT_NOW =
-      Metric.gauge("mysql_heartbeat_now_timestamp_seconds", "The server's date.");
+      Metric.gauge("mysql_heartbeat_now_timestamp_seconds", "Current timestamp of the server.");
   static final Metric HEARTBEAT_STORED =
       Metric.gauge(
           "mysql_heartbeat_stored_timestamp_seconds",
-          "When the newest heartbeat was written that has come here; the rest is the true lag.");
+          "Timestamp of the latest replicated heartbeat. Its age is the end-to-end lag.");
 
   /** The newest row of a table that the primary writes to every second, as pt-heartbeat does. */
   public record Heartbeat(int serverId, long writtenSeconds) {}

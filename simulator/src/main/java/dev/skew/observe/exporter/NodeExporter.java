@@ -21,40 +21,40 @@ import org.jspecify.annotations.Nullable;
 public final class NodeExporter implements Exporter {
 
   static final Metric TIME =
-      Metric.gauge("node_time_seconds", "The machine's date; less timestamp() it is the skew.");
+      Metric.gauge("node_time_seconds", "System time in seconds since the epoch. Subtract timestamp() to get the clock skew.");
   static final Metric BOOT_TIME =
       Metric.gauge(
-          "node_boot_time_seconds", "When the machine was switched on; moves when its clock does.");
+          "node_boot_time_seconds", "Node boot time in seconds since the epoch. Shifts when the clock is stepped.");
   static final Metric TIMEX_OFFSET =
       Metric.gauge(
           "node_timex_offset_seconds",
-          "What the kernel still has to slew: at most half a second, however wrong the clock is.");
+          "Offset the kernel has yet to slew. Capped at 0.5 s regardless of the actual skew.");
   static final Metric TIMEX_MAXERROR =
       Metric.gauge(
-          "node_timex_maxerror_seconds", "How wrong the clock may be, up to 16 s for unknown.");
+          "node_timex_maxerror_seconds", "Maximum clock error in seconds; 16 means unknown.");
   static final Metric TIMEX_ESTERROR =
-      Metric.gauge("node_timex_estimated_error_seconds", "The time daemon's jitter.");
+      Metric.gauge("node_timex_estimated_error_seconds", "Estimated clock error (NTP daemon jitter).");
   static final Metric TIMEX_FREQUENCY =
       Metric.gauge(
-          "node_timex_frequency_adjustment_ratio", "The rate at which the clock is made to run.");
+          "node_timex_frequency_adjustment_ratio", "Local clock frequency adjustment; 1 means none.");
   static final Metric TIMEX_STATUS =
-      Metric.gauge("node_timex_status", "Status bits: 64 for a clock that nobody keeps right.");
+      Metric.gauge("node_timex_status", "Kernel clock status bits; 64 means unsynchronized.");
   static final Metric TIMEX_SYNC =
-      Metric.gauge("node_timex_sync_status", "Whether a time daemon keeps the clock right.");
+      Metric.gauge("node_timex_sync_status", "Whether the clock is synchronized by an NTP daemon.");
   static final Metric TIMEX_TICK =
-      Metric.gauge("node_timex_tick_seconds", "Between two ticks of the kernel's clock.");
+      Metric.gauge("node_timex_tick_seconds", "Seconds between clock ticks.");
   static final Metric TIMEX_TAI =
       Metric.gauge(
-          "node_timex_tai_offset_seconds", "Atomic time less UTC, 0 where nobody told the kernel.");
+          "node_timex_tai_offset_seconds", "International Atomic Time (TAI) offset from UTC; 0 if unset.");
   static final Metric NTP_OFFSET =
       Metric.gauge(
-          "node_ntp_offset_seconds", "How far the server is ahead: negative for a fast clock.");
-  static final Metric NTP_RTT = Metric.gauge("node_ntp_rtt_seconds", "Round trip to the server.");
-  static final Metric NTP_STRATUM = Metric.gauge("node_ntp_stratum", "Of the server.");
+          "node_ntp_offset_seconds", "NTP server time minus local time. Negative if the local clock is ahead.");
+  static final Metric NTP_RTT = Metric.gauge("node_ntp_rtt_seconds", "Round-trip time to the NTP server.");
+  static final Metric NTP_STRATUM = Metric.gauge("node_ntp_stratum", "Stratum of the NTP server.");
   static final Metric NTP_SANITY =
-      Metric.gauge("node_ntp_sanity", "Whether the server's answer makes sense.");
+      Metric.gauge("node_ntp_sanity", "Whether the NTP response passed sanity checks.");
   static final Metric COLLECTOR_SUCCESS =
-      Metric.gauge("node_scrape_collector_success", "Whether a collector had something to say.");
+      Metric.gauge("node_scrape_collector_success", "Whether a collector succeeded.");
 
   private static final Labels TIME_COLLECTOR = Labels.of("collector", "time");
   private static final Labels TIMEX_COLLECTOR = Labels.of("collector", "timex");

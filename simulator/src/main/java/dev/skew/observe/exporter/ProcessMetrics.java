@@ -9,7 +9,7 @@ final class ProcessMetrics {
   static final Metric START =
       Metric.gauge(
           "process_start_time_seconds",
-          "When the process started, by the machine's clock; moves when that is set.");
+          "Start time of the process since the epoch. Shifts when the clock is stepped.");
 
   private final NodeHandle handle;
   private final MachineClock clock;

@@ -23,45 +23,45 @@ public final class ServiceExporter implements Exporter {
 
   static final Metric SERVER_DURATION =
       Metric.histogram(
-          "http_server_request_duration_seconds", "From a request's arrival to its answer.");
+          "http_server_request_duration_seconds", "Duration of server requests, from arrival to response.");
   static final Metric SERVER_ACTIVE =
-      Metric.gauge("http_server_active_requests", "Requests in hand or in the queue.");
+      Metric.gauge("http_server_active_requests", "Number of requests in progress or queued.");
 
   static final Metric ATTEMPTS =
-      Metric.counter("envoy_cluster_upstream_rq_total", "Attempts, retries included.");
-  static final Metric RETRIES = Metric.counter("envoy_cluster_upstream_rq_retry", "Retries.");
+      Metric.counter("envoy_cluster_upstream_rq_total", "Total number of upstream requests, including retries.");
+  static final Metric RETRIES = Metric.counter("envoy_cluster_upstream_rq_retry", "Total number of retries.");
   static final Metric RETRY_SUCCESS =
-      Metric.counter("envoy_cluster_upstream_rq_retry_success", "Retries that succeeded.");
+      Metric.counter("envoy_cluster_upstream_rq_retry_success", "Total number of successful retries.");
   static final Metric RETRY_OVERFLOW =
       Metric.counter(
-          "envoy_cluster_upstream_rq_retry_overflow", "Retries that the budget did not allow.");
+          "envoy_cluster_upstream_rq_retry_overflow", "Total number of retries rejected by the retry budget.");
   static final Metric RETRY_LIMIT =
       Metric.counter(
-          "envoy_cluster_upstream_rq_retry_limit_exceeded", "Calls that ran out of retries.");
+          "envoy_cluster_upstream_rq_retry_limit_exceeded", "Total number of requests that exhausted their retries.");
   static final Metric TRY_TIMEOUT =
-      Metric.counter("envoy_cluster_upstream_rq_per_try_timeout", "Attempts that timed out.");
+      Metric.counter("envoy_cluster_upstream_rq_per_try_timeout", "Total number of attempts that hit the per-try timeout.");
   static final Metric PENDING_OVERFLOW =
       Metric.counter(
-          "envoy_cluster_upstream_rq_pending_overflow", "Calls for which there was no room.");
+          "envoy_cluster_upstream_rq_pending_overflow", "Total number of requests rejected by the concurrency limit.");
   static final Metric ACTIVE =
-      Metric.gauge("envoy_cluster_upstream_rq_active", "Attempts that wait for an answer.");
+      Metric.gauge("envoy_cluster_upstream_rq_active", "Number of upstream requests in flight.");
 
   static final Metric BREAKER_STATE =
-      Metric.gauge("resilience4j_circuitbreaker_state", "1 for the state that the breaker is in.");
+      Metric.gauge("resilience4j_circuitbreaker_state", "Circuit breaker state; 1 for the current state.");
   static final Metric BREAKER_RATE =
       Metric.gauge(
           "resilience4j_circuitbreaker_failure_rate",
-          "Percentage of failed calls, -1 before there are enough calls.");
+          "Failure rate in percent; -1 until the minimum number of calls is reached.");
   static final Metric BREAKER_BUFFERED =
       Metric.gauge(
-          "resilience4j_circuitbreaker_buffered_calls", "Calls in the window, by their result.");
+          "resilience4j_circuitbreaker_buffered_calls", "Number of calls in the sliding window, by outcome.");
   static final Metric BREAKER_CALLS =
       Metric.counter(
-          "resilience4j_circuitbreaker_calls_seconds_count", "Calls that ended, by their result.");
+          "resilience4j_circuitbreaker_calls_seconds_count", "Total number of completed calls, by outcome.");
   static final Metric BREAKER_NOT_PERMITTED =
       Metric.counter(
           "resilience4j_circuitbreaker_not_permitted_calls_total",
-          "Calls that the breaker did not let out.");
+          "Total number of calls rejected by the circuit breaker.");
 
   private static final Labels OK = Labels.of("http_response_status_code", "200");
   private static final Labels ERROR = Labels.of("http_response_status_code", "500");

@@ -16,24 +16,24 @@ import dev.skew.world.quorum.StoreCounters.Counter;
 public final class StoreExporter implements Exporter {
 
   static final Metric REQUESTS =
-      Metric.untyped("cassandra_clientrequest_latency", "Requests that were coordinated.");
+      Metric.untyped("cassandra_clientrequest_latency", "Total number of client requests coordinated by the node.");
   static final Metric TIMEOUTS =
       Metric.untyped(
-          "cassandra_clientrequest_timeouts", "Requests that too few replicas answered in time.");
+          "cassandra_clientrequest_timeouts", "Total number of requests that timed out waiting for replicas.");
   static final Metric UNAVAILABLES =
       Metric.untyped(
           "cassandra_clientrequest_unavailables",
-          "Requests that were refused, because too few replicas seemed up.");
+          "Total number of requests rejected because too few replicas were marked up.");
   static final Metric REPAIRED_BLOCKING =
       Metric.untyped(
-          "cassandra_readrepair_repairedblocking", "Reads that waited for replicas to be mended.");
+          "cassandra_readrepair_repairedblocking", "Total number of blocking read repairs.");
   static final Metric REPAIRED_BACKGROUND =
       Metric.untyped(
-          "cassandra_readrepair_repairedbackground", "Reads after which replicas were mended.");
+          "cassandra_readrepair_repairedbackground", "Total number of background read repairs.");
   static final Metric HINTS_SUCCEEDED =
-      Metric.untyped("cassandra_hintsservice_hintssucceeded", "Hints that reached their replica.");
+      Metric.untyped("cassandra_hintsservice_hintssucceeded", "Total number of hints delivered.");
   static final Metric HINTS =
-      Metric.untyped("cassandra_storage_totalhints", "Hints that were stored.");
+      Metric.untyped("cassandra_storage_totalhints", "Total number of hints stored.");
 
   private static final Labels WRITE = Labels.of("clientrequest", "Write");
   private static final Labels READ = Labels.of("clientrequest", "Read");

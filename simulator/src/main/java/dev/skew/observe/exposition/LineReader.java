@@ -53,7 +53,7 @@ final class LineReader {
   }
 
   private String here() {
-    return isAtEnd() ? "the end of the line" : "'" + line.charAt(position) + "'";
+    return isAtEnd() ? "end of line" : "'" + line.charAt(position) + "'";
   }
 
   /** Where it stands; the first place is 1. */
@@ -90,11 +90,11 @@ final class LineReader {
   List<String> labels() throws Mistake {
     List<String> labels = new ArrayList<>();
     while (!skip("}")) {
-      labels.add(name("a label's name or '}'", false));
-      expect("=\"", "=\" and the label's value");
+      labels.add(name("a label name or '}'", false));
+      expect("=\"", "=\" and a label value");
       labels.add(quoted());
       if (!skip(",") && !line.startsWith("}", position)) {
-        throw mistake("expected ',' or '}' behind a label, got " + here());
+        throw mistake("expected ',' or '}' after a label, got " + here());
       }
     }
     return labels;
@@ -108,7 +108,7 @@ final class LineReader {
       }
       text.append(unescaped());
     }
-    throw mistake("a label's value has no closing '\"'");
+    throw mistake("label value has no closing '\"'");
   }
 
   /** What is left of the line, with its escapes resolved. */
@@ -129,7 +129,7 @@ final class LineReader {
     return switch (escaped) {
       case 'n' -> '\n';
       case '\\', '"' -> escaped;
-      default -> throw new Mistake(position, "only \\\\, \\\" and \\n may stand behind a \\");
+      default -> throw new Mistake(position, "invalid escape sequence; expected \\\\, \\\" or \\n");
     };
   }
 

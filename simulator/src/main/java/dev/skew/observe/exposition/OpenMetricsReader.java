@@ -68,7 +68,7 @@ public final class OpenMetricsReader {
     for (String line = text.readLine(); line != null; line = text.readLine()) {
       try {
         if (hasEnded) {
-          problems.add("%s:%d:1: nothing may stand behind # EOF".formatted(file, number));
+          problems.add("%s:%d:1: unexpected data after # EOF".formatted(file, number));
           return;
         }
         hasEnded = line.equals("# EOF");
@@ -102,16 +102,16 @@ public final class OpenMetricsReader {
     boolean isType = reader.skip("TYPE ");
     boolean isHelp = !isType && reader.skip("HELP ");
     if (!isType && !isHelp) {
-      reader.expect("UNIT ", "HELP, TYPE, UNIT or EOF behind '# '");
+      reader.expect("UNIT ", "HELP, TYPE, UNIT or EOF after '# '");
     }
-    String name = reader.name("a metric's name", true);
+    String name = reader.name("a metric name", true);
     if (!name.equals(family)) {
       declare();
       family = name;
       type = "unknown";
       help = "";
     }
-    reader.expect(" ", "a space behind the metric's name");
+    reader.expect(" ", "a space after the metric name");
     if (isType) {
       type = type(reader);
     } else if (isHelp) {
@@ -123,7 +123,7 @@ public final class OpenMetricsReader {
     int column = reader.column();
     String type = reader.text();
     if (!TYPES.contains(type)) {
-      throw new Mistake(column, "'" + type + "' is none of " + String.join(", ", TYPES));
+      throw new Mistake(column, "'" + type + "' is not a metric type; expected one of " + String.join(", ", TYPES));
     }
     return type;
   }
@@ -144,15 +144,15 @@ public final class OpenMetricsReader {
   private void sample(LineReader reader) throws Mistake {
     if (series.isEmpty() || !reader.skip(series)) {
       labels = labels(reader);
-      reader.expect(" ", "a space and a value behind the series");
+      reader.expect(" ", "a space and a value after the series");
       series = reader.passed();
     }
     double value = reader.number("a value");
-    reader.expect(" ", "a space and a time behind the value");
+    reader.expect(" ", "a space and a timestamp after the value");
     int column = reader.column();
-    double seconds = reader.number("a time in seconds since 1970");
+    double seconds = reader.number("a Unix timestamp in seconds");
     if (!reader.isAtEnd()) {
-      reader.expect(" # {", "the end of the line, or an exemplar");
+      reader.expect(" # {", "end of line or an exemplar");
     }
     try {
       store.add(labels, Math.round(seconds * 1000), value);
@@ -162,7 +162,7 @@ public final class OpenMetricsReader {
   }
 
   private static Labels labels(LineReader reader) throws Mistake {
-    String name = reader.name("a metric's name", true);
+    String name = reader.name("a metric name", true);
     List<String> pairs = reader.skip("{") ? reader.labels() : new ArrayList<>();
     pairs.add(Labels.NAME);
     pairs.add(name);

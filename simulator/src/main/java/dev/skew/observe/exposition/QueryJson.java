@@ -77,7 +77,7 @@ public final class QueryJson {
         }
         yield new Matrix(series);
       }
-      default -> throw new IllegalArgumentException("no answer to a query: " + data);
+      default -> throw new IllegalArgumentException("not a query result: " + data);
     };
   }
 

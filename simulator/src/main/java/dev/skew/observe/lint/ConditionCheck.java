@@ -29,14 +29,15 @@ final class ConditionCheck implements RuleLint.Check {
       findings.add(
           "no-result",
           expression,
-          "yields a " + type.words() + ", of which no rule can make anything",
-          "last_over_time(...), or another function of a range");
+          "returns a " + type.words() + "; a rule must return an instant vector or a scalar",
+          "last_over_time(...), or another range function");
     } else if (rule instanceof Rule.Alerting && !leavesOut(expression)) {
       String text = PromqlEngine.format(expression);
       findings.add(
           "always-fires",
           expression,
-          "compares nothing: an alert fires for every series, whatever its value, NaN as well",
+          "has no condition, so the alert fires for every series regardless of its"
+ + " value, including NaN",
           (Trees.bare(expression) instanceof Binary ? "(" + text + ")" : text) + " > THRESHOLD");
     } else {
       lookForNan(expression, findings);
@@ -73,7 +74,7 @@ final class ConditionCheck implements RuleLint.Check {
       findings.add(
           "nan-fires",
           binary,
-          "is true of NaN, which 0/0 is when nothing happens",
+          "also matches NaN, which the ratio returns when there is no traffic (0/0)",
           PromqlEngine.format(binary) + " and " + left + " == " + left);
     }
   }

@@ -48,7 +48,7 @@ final class CounterCheck implements RuleLint.Check {
         findings.add(
             "rate-of-gauge",
             call,
-            "takes each fall of %s for a restart: it is no counter"
+            "%s looks like a gauge; every decrease is treated as a counter reset"
                 .formatted(matrix.vector().metric()),
             "deriv(" + PromqlEngine.format(range) + ")");
       } else if (range instanceof Subquery subquery
@@ -57,7 +57,7 @@ final class CounterCheck implements RuleLint.Check {
         findings.add(
             "rate-of-sum",
             call,
-            "sees no restart of a counter in the sum, and takes it for a leap",
+            "sums counters before taking the rate, so a counter reset appears as a spike",
             "sum(%s(%s[...]))"
                 .formatted(call.function().name(), PromqlEngine.format(sum.operand())));
       }
@@ -86,7 +86,7 @@ final class CounterCheck implements RuleLint.Check {
       findings.add(
           "counter-without-rate",
           selector,
-          selector.metric() + " only grows: once beyond a threshold, it stays there",
+          selector.metric() + " is a counter; once it exceeds a threshold, it stays above it until it resets",
           "rate(" + PromqlEngine.format(selector) + "[5m])");
     }
     expression.children().forEach(each -> lookForCounters(each, findings));

@@ -20,7 +20,7 @@ final class HoldCheck implements RuleLint.Check {
           "rounded-for",
           "for",
           0,
-          "is %s in effect: the group is evaluated every %s"
+          "is rounded up to %s because the group is evaluated every %s"
               .formatted(Durations.format(effective), Durations.format(interval)),
           "for: " + Durations.format(effective));
     }
@@ -29,7 +29,7 @@ final class HoldCheck implements RuleLint.Check {
           "one-sample-for",
           "for",
           0,
-          "may be over before there is a second sample; they come every "
+          "can elapse on a single sample; the scrape interval is "
               + Durations.format(findings.scrapeMillis()),
           "for: " + Durations.format(2 * findings.scrapeMillis()));
     }

@@ -39,7 +39,7 @@ final class PartnerCheck implements RuleLint.Check {
       findings.add(
           "precedence",
           binary,
-          "divides before it subtracts: a - b / a is a - (b / a)",
+          "division binds tighter than subtraction: a - b / a means a - (b / a)",
           "(%s) / %s"
               .formatted(
                   PromqlEngine.format(
@@ -63,14 +63,15 @@ final class PartnerCheck implements RuleLint.Check {
       findings.add(
           "no-partner",
           binary,
-          "never has a result: its sides differ in %s, by which series find each other"
+          "never returns a result: vector matching fails because the operands differ in %s"
               .formatted(String.join(", ", apart)),
           joined(binary, " ignoring (" + String.join(", ", apart) + ") "));
     } else if (isNarrower(left, right) || isNarrower(right, left)) {
       findings.add(
           "own-partner",
           binary,
-          "takes each series with itself, since all labels must agree: it is always "
+          "matches on all labels, so each series is paired with itself and the result"
+ + " is always "
               + constant(binary.operator()),
           summed(binary.left()) + " " + binary.operator().symbol() + " " + summed(binary.right()));
     }
@@ -80,7 +81,7 @@ final class PartnerCheck implements RuleLint.Check {
     return switch (operator) {
       case DIVIDE -> "1";
       case SUBTRACT -> "0";
-      default -> "the same of both";
+      default -> "computed from two identical values";
     };
   }
 

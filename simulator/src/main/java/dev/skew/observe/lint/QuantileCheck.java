@@ -24,7 +24,7 @@ final class QuantileCheck implements RuleLint.Check {
       findings.add(
           "no-buckets",
           buckets,
-          "has lost the label le, without which there are no buckets and no result",
+          "drops the le label, so histogram_quantile has no buckets and returns no result",
           "histogram_quantile(%s, sum by (le) (...))"
               .formatted(PromqlEngine.format(call.arguments().get(0))));
     }

@@ -51,7 +51,7 @@ final class TargetLabelCheck implements RuleLint.Check {
       findings.add(
           "no-such-label",
           aggregate,
-          "%s has no label %s unless the scrape adds it: all series fall into one group"
+          "%s has no label %s unless the scrape config adds it, so all series form one group"
               .formatted(selector.metric(), String.join(", ", unknown)),
           "%s by (job) (%s), or a metric that the process itself exports"
               .formatted(aggregate.operator().symbol(), PromqlEngine.format(aggregate.operand())));

@@ -35,9 +35,9 @@ final class TextCheck implements RuleLint.Check {
           "value-in-label",
           text,
           value.start(),
-          "labels are the identity of an alert: with each new value it begins anew, and never"
-              + " fires after a for",
-          "an annotation with the same text");
+          "labels identify an alert, so each new value creates a new alert and"
+ + " restarts its for duration",
+          "move this template to an annotation");
     }
   }
 
@@ -50,7 +50,7 @@ final class TextCheck implements RuleLint.Check {
             "lost-label",
             text,
             label.start(),
-            "is always empty: the expression leaves no label " + name,
+            "is always empty: the expression drops the label " + name,
             "... by (" + name + ") (...) in the expression");
       }
     }

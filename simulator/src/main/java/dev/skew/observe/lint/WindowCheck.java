@@ -43,7 +43,8 @@ final class WindowCheck implements RuleLint.Check {
       findings.add(
           "short-window",
           matrix,
-          "a window of %s holds two samples at best, taken every %s; one late scrape empties it"
+          ("a %s range holds at most two samples at a scrape interval of %s; one late"
+ + " scrape leaves no result")
               .formatted(
                   Durations.format(matrix.rangeMillis()),
                   Durations.format(findings.scrapeMillis())),
@@ -63,7 +64,8 @@ final class WindowCheck implements RuleLint.Check {
       findings.add(
           "blind-start",
           binary,
-          "has no result for the first %s of every series, when a new one may be what is wrong"
+          ("returns no result for the first %s of each series, so problems in new"
+ + " series are missed")
               .formatted(Durations.format(then)),
           "... or %s > THRESHOLD".formatted(PromqlEngine.format(binary.left())));
     }

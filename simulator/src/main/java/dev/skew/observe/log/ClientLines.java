@@ -24,7 +24,7 @@ final class ClientLines {
   }
 
   static LogLine retried(Invocation invocation, int retry) {
-    String message = "asks again for " + what(invocation) + ", retry " + retry;
+    String message = "retrying request for " + what(invocation) + ", retry " + retry;
     return line(Level.INFO, message, new Asked("request-retried", invocation));
   }
 
@@ -33,7 +33,7 @@ final class ClientLines {
         ? Optional.of(
             line(
                 Level.WARN,
-                "no answer in time for " + what(invocation),
+                "request timed out for " + what(invocation),
                 new Asked("request-timed-out", invocation)))
         : Optional.empty();
   }

@@ -44,23 +44,23 @@ final class EtcdLines {
 
   private static String message(RaftNotice notice) {
     if (notice instanceof RaftNotice.RoleChanged changed) {
-      return "became " + changed.to().label() + " in term " + changed.term();
+      return "became " + changed.to().label() + " at term " + changed.term();
     }
     if (notice instanceof RaftNotice.TermChanged changed) {
-      return "heard of term " + changed.to() + " in term " + changed.from();
+      return "received a message with higher term " + changed.to() + " at term " + changed.from();
     }
     if (notice instanceof RaftNotice.LeaderChanged changed) {
-      return leader(changed.from(), changed.to()) + " in term " + changed.term();
+      return leader(changed.from(), changed.to()) + " at term " + changed.term();
     }
     if (notice instanceof RaftNotice.CampaignStarted started) {
-      return "campaigns after term " + started.term() + (started.preVote() ? ", asking first" : "");
+      return "starting a new election at term " + started.term() + (started.preVote() ? " (pre-vote)" : "");
     }
     if (notice instanceof RaftNotice.VoteDecided decided) {
-      String verdict = decided.granted() ? "votes for " : "refuses its vote to ";
-      return verdict + decided.candidate() + " in term " + decided.term();
+      String verdict = decided.granted() ? "cast vote for " : "rejected vote request from ";
+      return verdict + decided.candidate() + " at term " + decided.term();
     }
     if (notice instanceof RaftNotice.VoteIgnored ignored) {
-      return "ignores candidate " + ignored.candidate() + ": the leader was heard too lately";
+      return "ignored vote request from " + ignored.candidate() + ": leader lease has not expired";
     }
     return other(notice);
   }
@@ -69,22 +69,22 @@ final class EtcdLines {
     if (to == null) {
       return "lost leader " + from;
     }
-    return from == null ? "follows leader " + to : "leader changed from " + from + " to " + to;
+    return from == null ? "elected leader " + to : "changed leader from " + from + " to " + to;
   }
 
   private static String other(RaftNotice notice) {
     if (notice instanceof RaftNotice.QuorumLost lost) {
-      return "steps down in term " + lost.term() + ": no majority was heard";
+      return "stepped down to follower at term " + lost.term() + ": quorum is not active";
     }
     if (notice instanceof RaftNotice.ChangeRefused refused) {
-      return "refuses a change of members: that of entry "
+      return "rejected membership change: the change at index "
           + refused.pendingIndex()
-          + " is under way";
+          + " is still pending";
     }
     if (notice instanceof RaftNotice.TransferChanged changed) {
-      return (changed.started() ? "hands the leadership to " : "gives up the handover to ")
+      return (changed.started() ? "transferring leadership to " : "aborted leadership transfer to ")
           + changed.to();
     }
-    return "drops a read: no leader that could vouch for it";
+    return "dropped read index request: no leader to confirm it";
   }
 }

@@ -93,7 +93,7 @@ final class LogLines {
           : Optional.empty();
     }
     if (event instanceof VersionStarted started) {
-      String message = "version " + started.version() + ", was " + started.former();
+      String message = "started version " + started.version() + ", previously " + started.former();
       return Optional.of(new LogLine(started.node(), Level.INFO, SERVER, message, event));
     }
     if (event instanceof ProcessPanicked panicked) {

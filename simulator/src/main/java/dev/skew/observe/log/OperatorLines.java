@@ -66,12 +66,12 @@ public final class OperatorLines {
     if (event instanceof FaultEvent.Cleared ended) {
       String nodes = names(ended.nodes());
       return line(
-          Level.INFO, "deploy to " + nodes + " is done", new Audited("deploy-ended", "", nodes));
+          Level.INFO, "deploy to " + nodes + " completed", new Audited("deploy-ended", "", nodes));
     }
     return event instanceof FaultEvent.Refused refused
         ? line(
             Level.ERROR,
-            "deploy refused: " + refused.reason(),
+            "deploy rejected: " + refused.reason(),
             new Audited("deploy-refused", "", ""))
         : Optional.empty();
   }

@@ -12,39 +12,39 @@ final class ReplicaLines {
 
   static Optional<LogLine> of(ReplicaEvent event) {
     if (event instanceof ReplicaEvent.ThreadStarted started) {
-      return info(event, "replica " + started.thread().label() + " thread runs");
+      return info(event, "replica " + started.thread().label() + " thread started");
     }
     if (event instanceof ReplicaEvent.ThreadStopped stopped) {
       return stopped(stopped);
     }
     if (event instanceof ReplicaEvent.DiskFull) {
-      String what = "disk is full writing the binary log, waiting for room; trying again in 60 s";
+      String what = "disk is full writing the binary log; waiting for free space, retrying in 60 s";
       return line(event, Level.ERROR, what);
     }
     if (event instanceof ReplicaEvent.CopyRefused refused) {
       return line(event, Level.ERROR, "no space left to clone " + refused.donor());
     }
     if (event instanceof ReplicaEvent.SourceLost lost) {
-      String what = "lost connection to source " + lost.source() + ", trying again";
+      String what = "lost connection to source " + lost.source() + ", reconnecting";
       return line(event, Level.ERROR, what);
     }
     if (event instanceof ReplicaEvent.TakeoverFailed failed) {
-      return line(event, Level.ERROR, "switchover given up: " + failed.reason());
+      return line(event, Level.ERROR, "switchover aborted: " + failed.reason());
     }
     if (event instanceof ReplicaEvent.Promoted promoted) {
-      return info(event, "is the source now, with " + promoted.executed());
+      return info(event, "promoted to source with executed GTID set " + promoted.executed());
     }
     if (event instanceof ReplicaEvent.Followed followed) {
-      return info(event, "source is now " + followed.source());
+      return info(event, "replication source changed to " + followed.source());
     }
     if (event instanceof ReplicaEvent.Left) {
-      return info(event, "replicates from nobody now");
+      return info(event, "replication source removed");
     }
     if (event instanceof ReplicaEvent.ReadOnlySet set) {
       return info(event, "super_read_only is " + (set.isOn() ? "on" : "off"));
     }
     if (event instanceof ReplicaEvent.LogPurged purged) {
-      return info(event, "purged binary log of " + purged.purged());
+      return info(event, "purged binary logs containing " + purged.purged());
     }
     if (event instanceof ReplicaEvent.Rebuilt rebuilt) {
       return info(event, "cloned from " + rebuilt.source());

@@ -12,23 +12,23 @@ final class ServiceLines {
   static Optional<LogLine> of(ServiceEvent event) {
     if (event instanceof ServiceEvent.AttemptSent sent) {
       String from = sent.edge().from();
-      String what = "asks " + sent.edge().to() + " again, attempt " + sent.attempt();
+      String what = "retrying request to " + sent.edge().to() + ", attempt " + sent.attempt();
       return sent.attempt() == 1 ? Optional.empty() : line(event, Level.INFO, from, what);
     }
     if (event instanceof ServiceEvent.AttemptEnded ended) {
       return ended(ended);
     }
     if (event instanceof ServiceEvent.CallWithheld withheld) {
-      String what = "does not ask " + withheld.edge().to() + ": " + withheld.reason();
+      String what = "skipped request to " + withheld.edge().to() + ": " + withheld.reason();
       return line(event, Level.WARN, withheld.edge().from(), what);
     }
     if (event instanceof ServiceEvent.CallRefused refused) {
-      String what = "turns a request away: " + refused.reason();
+      String what = "rejected request: " + refused.reason();
       return line(event, Level.WARN, refused.service(), what);
     }
     if (event instanceof ServiceEvent.BreakerChanged changed) {
       String what =
-          "circuit breaker to %s: %s, was %s"
+          "circuit breaker for %s changed to %s from %s"
               .formatted(changed.edge().to(), changed.to().label(), changed.from().label());
       return line(event, Level.WARN, changed.edge().from(), what);
     }
@@ -39,7 +39,7 @@ final class ServiceLines {
     String to = ended.edge().to();
     return switch (ended.outcome()) {
       case "timeout" ->
-          line(ended, Level.WARN, ended.edge().from(), "no answer in time from " + to);
+          line(ended, Level.WARN, ended.edge().from(), "request timed out waiting for " + to);
       case "unreachable" ->
           line(ended, Level.WARN, ended.edge().from(), "lost connection to " + to);
       default -> Optional.empty();

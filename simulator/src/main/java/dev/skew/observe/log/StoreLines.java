@@ -11,18 +11,18 @@ final class StoreLines {
 
   static Optional<LogLine> of(StoreEvent event) {
     if (event instanceof StoreEvent.ConflictDetected conflict) {
-      String what = conflict.valueHashes().size() + " versions of " + conflict.key() + " clash";
+      String what = conflict.valueHashes().size() + " conflicting versions of " + conflict.key() + " detected";
       return line(event, Level.WARN, what);
     }
     if (event instanceof StoreEvent.ConflictMerged merged) {
-      return line(event, Level.INFO, "conflict over " + merged.key() + " is settled");
+      return line(event, Level.INFO, "conflict on " + merged.key() + " resolved");
     }
     if (event instanceof StoreEvent.ConflictQueued queued) {
-      String what = "somebody has to merge " + queued.key() + ": ticket " + queued.ticket();
+      String what = "manual merge required for " + queued.key() + ": ticket " + queued.ticket();
       return line(event, Level.WARN, what);
     }
     if (event instanceof StoreEvent.MergeRefused refused) {
-      return line(event, Level.WARN, "does not merge " + refused.key() + ": " + refused.reason());
+      return line(event, Level.WARN, "cannot merge " + refused.key() + ": " + refused.reason());
     }
     if (event instanceof StoreEvent.PeerJudged judged) {
       return judged.isSuspect()
@@ -35,24 +35,24 @@ final class StoreLines {
 
   private static Optional<LogLine> ofRepair(StoreEvent event) {
     if (event instanceof StoreEvent.HintStored hint) {
-      return line(event, Level.DEBUG, "keeps " + hint.key() + " for " + hint.target());
+      return line(event, Level.DEBUG, "stored hint for " + hint.key() + ", target " + hint.target());
     }
     if (event instanceof StoreEvent.HintReplayed hint) {
-      return line(event, Level.DEBUG, "handed " + hint.key() + " to " + hint.target());
+      return line(event, Level.DEBUG, "delivered hint for " + hint.key() + " to " + hint.target());
     }
     if (event instanceof StoreEvent.ReadRepaired repaired) {
-      String what = repaired.replica() + " is behind with " + repaired.key() + ", mending it";
+      String what = repaired.replica() + " has a stale copy of " + repaired.key() + ", starting read repair";
       return line(event, Level.DEBUG, what);
     }
     if (event instanceof StoreEvent.TreeExchanged tree && tree.differingLeaves() > 0) {
-      String what = tree.differingLeaves() + " ranges differ from those of " + tree.peer();
+      String what = "ranges out of sync with " + tree.peer() + ": " + tree.differingLeaves();
       return line(event, Level.INFO, what);
     }
     if (event instanceof StoreEvent.RevisionHeard heard) {
-      return line(event, Level.INFO, heard.peer() + " tells of version " + heard.version());
+      return line(event, Level.INFO, heard.peer() + " announced version " + heard.version());
     }
     if (event instanceof StoreEvent.RowsUndecodable rows) {
-      String what = "cannot read rows of " + rows.peer() + ": encoding " + rows.encoding();
+      String what = "cannot decode rows from " + rows.peer() + ": unsupported encoding " + rows.encoding();
       return line(event, Level.ERROR, what);
     }
     return Optional.empty();
@@ -60,20 +60,20 @@ final class StoreLines {
 
   private static Optional<LogLine> ofDistrust(StoreEvent event) {
     if (event instanceof StoreEvent.StateHashDiffered differed) {
-      return line(event, Level.WARN, "state hash differs from that of " + differed.peer());
+      return line(event, Level.WARN, "state hash mismatch with " + differed.peer());
     }
     if (event instanceof StoreEvent.ContradictionFound found) {
-      return line(event, Level.ERROR, "replicas give one write of " + found.key() + " two values");
+      return line(event, Level.ERROR, "replicas returned different values for the same write of " + found.key());
     }
     if (event instanceof StoreEvent.Accused accused) {
-      return line(event, Level.ERROR, accused.peer() + " lied about " + accused.key());
+      return line(event, Level.ERROR, accused.peer() + " sent falsified data for " + accused.key());
     }
     if (event instanceof StoreEvent.QuarantineDecided decided) {
-      String verdict = decided.isLifted() ? " is out of quarantine" : " is in quarantine";
+      String verdict = decided.isLifted() ? " released from quarantine" : " quarantined";
       return line(event, Level.WARN, decided.peer() + verdict);
     }
     if (event instanceof StoreEvent.ChargeDismissed dismissed) {
-      return line(event, Level.WARN, dismissed.peer() + " stays: " + dismissed.reason());
+      return line(event, Level.WARN, dismissed.peer() + " not quarantined: " + dismissed.reason());
     }
     return Optional.empty();
   }

@@ -81,7 +81,7 @@ final class Matchers {
     try {
       into.add(LabelMatcher.of(kind, name, value));
     } catch (IllegalArgumentException e) {
-      where.reject("is no regular expression: " + e.getMessage());
+      where.reject("invalid regular expression: " + e.getMessage());
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 final class RoutingReader {
 
   private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("an Alertmanager's configuration", "route and receivers");
+      new YamlTree.Kind("an Alertmanager configuration", "route and receivers");
 
   private static final String BY_ALL = "...";
 
@@ -47,7 +47,7 @@ final class RoutingReader {
       if (fields.containsKey("route")) {
         root = root(fields.get("route"));
       } else {
-        file.reject("needs route: where alerts go");
+        file.reject("route is required (the root of the routing tree)");
       }
     }
     problems.throwIfAny();
@@ -62,9 +62,9 @@ final class RoutingReader {
   private void receiver(YamlValue receiver) {
     YamlValue name = receiver.entries().get("name");
     if (name == null) {
-      receiver.reject("needs name: by which routes call it");
+      receiver.reject("name is required; routes refer to receivers by name");
     } else if (!receivers.add(name.text())) {
-      name.reject("there is another receiver of this name; rename one");
+      name.reject("duplicate receiver name; names must be unique");
     }
   }
 
@@ -88,10 +88,10 @@ final class RoutingReader {
   private Route root(YamlValue route) {
     Route root = route(route, new Route("", List.of(), false, Grouping.DEFAULT, List.of()));
     if (root.receiver().isEmpty()) {
-      route.reject("needs receiver: who gets what no other route takes");
+      route.reject("receiver is required on the root route (the default receiver)");
     }
     if (!root.matchers().isEmpty()) {
-      route.reject("must take every alert; put the matchers on a route below it");
+      route.reject("the root route must not have matchers; move them to a child route");
     }
     return root;
   }
@@ -129,7 +129,7 @@ final class RoutingReader {
     }
     String name = value.text();
     if (!receivers.contains(name)) {
-      value.reject("there is no receiver " + name + Nearest.hint(name, receivers));
+      value.reject("unknown receiver " + name + Nearest.hint(name, receivers));
     }
     return name;
   }
@@ -140,7 +140,7 @@ final class RoutingReader {
     boolean isByAll = labels.contains(BY_ALL);
     YamlValue own = fields.get("group_by");
     if (own != null && isByAll && labels.size() > 1) {
-      own.reject("'...' means all labels; leave the others out");
+      own.reject("'...' groups by all labels and cannot be combined with other labels");
     }
     return new Grouping(
         own != null ? labels : inherited.labels(),
@@ -160,7 +160,7 @@ final class RoutingReader {
       if (millis > 0 || key.equals("group_wait")) {
         return millis;
       }
-      value.reject("must be longer than nothing");
+      value.reject("must be greater than 0");
     } catch (IllegalArgumentException e) {
       value.reject("must be a duration such as 30s or 1h30m, got " + value.text());
     }

@@ -28,7 +28,7 @@ final class Comparison {
     if (expected.rangeVector() != null) {
       return actual instanceof Matrix matrix
           ? of(expected, expected.rangeVector(), matrix)
-          : "expected a range vector, got another type of result";
+          : "expected a range vector, got a different result type";
     }
     if (actual instanceof PromqlResult.Scalar scalar) {
       Double number = expected.scalar();

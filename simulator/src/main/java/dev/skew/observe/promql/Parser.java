@@ -54,7 +54,7 @@ final class Parser {
       throw PromqlParseException.at(
           0,
           text,
-          "expression has %d characters, more than %d".formatted(text.length(), LENGTH_MAX));
+          "expression has %d characters, exceeding the limit of %d".formatted(text.length(), LENGTH_MAX));
     }
     Expr expression = new Parser(text, mode).whole();
     requireShallow(expression, text);
@@ -70,7 +70,7 @@ final class Parser {
     Map<String, String> labels = new TreeMap<>();
     for (LabelMatcher each : parser.selectors.vector(name).allMatchers()) {
       if (each.kind() != LabelMatcher.Kind.EQUAL) {
-        throw parser.in.error(0, "a series has labels and values, not " + each);
+        throw parser.in.error(0, "series labels must use the = operator, got " + each);
       }
       labels.put(each.name(), each.value());
     }
@@ -109,7 +109,7 @@ final class Parser {
   }
 
   private static String tooDeep() {
-    return "expression nests deeper than " + DEPTH_MAX + " levels";
+    return "expression nesting exceeds " + DEPTH_MAX + " levels";
   }
 
   /** Operands and the operators between them that bind at least as tightly as told. */

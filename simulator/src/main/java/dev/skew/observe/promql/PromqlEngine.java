@@ -41,7 +41,7 @@ public final class PromqlEngine {
     if (parse(text) instanceof Expr.VectorSelector selector && selector.shift().isNone()) {
       return selector.allMatchers();
     }
-    throw PromqlParseException.at(0, text, "expected nothing but a selector of series");
+    throw PromqlParseException.at(0, text, "expected a series selector");
   }
 
   /** The text of an expression in its one canonical form, which reads back equal. */

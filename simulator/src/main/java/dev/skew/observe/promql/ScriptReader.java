@@ -84,7 +84,7 @@ final class ScriptReader {
           new Evaluate(
               at, range.group(5), start, time(range.group(3)), time(range.group(4)), answer));
     } else {
-      throw new IllegalArgumentException("'" + line + "' is no command; load, clear and eval are");
+      throw new IllegalArgumentException("'" + line + "' is not a command; expected load, clear or eval");
     }
   }
 
@@ -161,7 +161,7 @@ final class ScriptReader {
         return i + 1;
       }
     }
-    throw new IllegalArgumentException("'" + line + "' lacks a closing brace");
+    throw new IllegalArgumentException("'" + line + "' is missing a closing brace");
   }
 
   private Answer answer(@Nullable String kind) {
@@ -233,7 +233,7 @@ final class ScriptReader {
       Grid grid = new Grid(time(range.group(1)), time(range.group(2)), time(range.group(3)));
       if (grid.stepMillis() <= 0 || grid.endMillis() < grid.startMillis()) {
         throw new IllegalArgumentException(
-            "the step must be positive and the end not before the start");
+            "step must be positive and end must not be before start");
       }
       into.rangeVector = grid;
     } catch (IllegalArgumentException e) {

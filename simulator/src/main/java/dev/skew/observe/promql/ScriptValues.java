@@ -39,7 +39,7 @@ final class ScriptValues {
   private void addItem(String item) {
     Matcher matcher = ITEM.matcher(item);
     if (!matcher.matches()) {
-      throw new IllegalArgumentException("'" + item + "' is no value");
+      throw new IllegalArgumentException("'" + item + "' is not a valid sample value");
     }
     String first = matcher.group(1);
     int times = matcher.group(3) == null ? 0 : Integer.parseInt(matcher.group(3));
@@ -63,12 +63,12 @@ final class ScriptValues {
 
   private static double number(String text) {
     OptionalDouble value = Numbers.parseSigned(text);
-    return value.orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no number"));
+    return value.orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a number"));
   }
 
   private void add(double value, int times) {
     if (size + times > VALUES_MAX) {
-      throw new IllegalArgumentException("a row has more than " + VALUES_MAX + " values");
+      throw new IllegalArgumentException("series has more than " + VALUES_MAX + " values");
     }
     if (size + times > values.length) {
       values = Arrays.copyOf(values, Math.max(2 * values.length, size + times));

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class RuleTestReader {
 
   private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("a file of rule tests", "rule_files and tests");
+      new YamlTree.Kind("a rule test file", "rule_files and tests");
 
   private static final long MINUTE = 60_000;
 
@@ -97,13 +97,13 @@ final class RuleTestReader {
     YamlValue labels = fields.get("series");
     YamlValue values = fields.get("values");
     if (labels == null || values == null) {
-      series.reject("needs series and values, such as 'up{job=\"a\"}' and '1x10'");
+      series.reject("series and values are required, such as 'up{job=\"a\"}' and '1x10'");
       return;
     }
     try {
       into.load(labels.text(), values.text(), intervalMillis, mode);
     } catch (PromqlParseException e) {
-      labels.reject(Math.max(0, e.column() - 1), "is no series: " + e.reason());
+      labels.reject(Math.max(0, e.column() - 1), "invalid series: " + e.reason());
     } catch (IllegalArgumentException e) {
       values.reject(String.valueOf(e.getMessage()));
     }
@@ -113,7 +113,7 @@ final class RuleTestReader {
     Map<String, YamlValue> fields = check.fields("eval_time", "alertname", "exp_alerts");
     String name = text(fields, "alertname");
     if (name.isEmpty()) {
-      check.reject("needs alertname: of the alerts that it is about");
+      check.reject("alertname is required (the alert to check)");
     }
     List<Fired> expected = new ArrayList<>();
     for (YamlValue each : items(fields, "exp_alerts")) {
@@ -139,13 +139,13 @@ final class RuleTestReader {
 
   private @Nullable Expr parse(YamlValue check, @Nullable YamlValue expression) {
     if (expression == null) {
-      check.reject("needs expr: a PromQL expression");
+      check.reject("expr is required (a PromQL expression)");
       return null;
     }
     try {
       return engine.parse(expression.text());
     } catch (PromqlParseException e) {
-      expression.reject("is no PromQL: " + e.getMessage());
+      expression.reject("invalid PromQL: " + e.getMessage());
       return null;
     }
   }
@@ -155,7 +155,7 @@ final class RuleTestReader {
     try {
       return labels == null ? Labels.EMPTY : ScriptStore.labels(labels.text(), mode);
     } catch (PromqlParseException e) {
-      labels.reject("is no series: " + e.reason());
+      labels.reject("invalid series: " + e.reason());
       return Labels.EMPTY;
     }
   }

@@ -116,7 +116,7 @@ public final class RuleTestWriter {
     List<AlertFinding> findings =
         versions.stream().map(each -> AlertFinding.of(alert, atMillis, each.statuses())).toList();
     String disagreement =
-        "  # %s at %s is left out: Prometheus 2 and 3 differ.\n"
+        "  # %s at %s is omitted: Prometheus 2 and 3 give different results.\n"
             .formatted(alert, Durations.format(atMillis));
     alertTests.append(agreed(findings.stream().map(AlertFinding::asAlertTest), disagreement));
     expressionTests.append(

@@ -71,7 +71,7 @@ final class AppenderSink implements RowSink {
     try {
       step.run();
     } catch (SQLException e) {
-      throw new IllegalStateException("a table cannot be filled: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot load table: " + e.getMessage(), e);
     }
   }
 }

@@ -61,7 +61,7 @@ final class DuckDb {
       }
       return connection;
     } catch (SQLException e) {
-      throw new IllegalStateException("DuckDB cannot be used: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot start DuckDB: " + e.getMessage(), e);
     }
   }
 

@@ -36,11 +36,12 @@ final class GroupCheck {
   private String hint(JsonNode condition) {
     JsonNode count =
         isCount(condition.path("left")) ? condition.path("left") : condition.path("right");
-    return "no row can come of HAVING "
+    return "no row can satisfy HAVING "
         + source(condition)
         + ": rows are grouped by "
         + source(counted(count))
-        + ", so that each group has one; count over all rows, or group by something else";
+        + ", so each group has one distinct value; count over all rows, or group by"
+ + " another column";
   }
 
   /** Conditions that must all hold. */

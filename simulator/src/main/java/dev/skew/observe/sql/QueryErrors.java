@@ -46,16 +46,16 @@ final class QueryErrors {
     String message = error.path("error_message").asText();
     return new SqlQueryException(
         message.startsWith("Only SELECT")
-            ? "only questions are answered: SELECT, SHOW TABLES, DESCRIBE a table, SHOW REPLICA"
-                + " STATUS"
+            ? "only read-only statements are supported: SELECT, SHOW TABLES, DESCRIBE,"
+ + " SHOW REPLICA STATUS"
             : place(error, query, 0) + firstLine(message));
   }
 
   private String words(JsonNode error, String message) {
     return switch (error.path("exception_type").asText()) {
-      case "INTERRUPT" -> "given up after " + limits.seconds() + " s; ask for less";
-      case "Out of Memory" -> "needs more than " + limits.memoryMegabytes() + " MB; ask for less";
-      case "Permission" -> "files and networks are out of reach";
+      case "INTERRUPT" -> "query timed out after " + limits.seconds() + " s; narrow the query";
+      case "Out of Memory" -> "query exceeded the memory limit of " + limits.memoryMegabytes() + " MB; narrow the query";
+      case "Permission" -> "file and network access is disabled";
       default -> ofNames(error, message);
     };
   }
@@ -63,17 +63,17 @@ final class QueryErrors {
   private String ofNames(JsonNode error, String message) {
     String name = error.path("name").asText();
     if (error.path("type").asText().equals("Table")) {
-      return "there is no table " + name + "; there are " + String.join(", ", tables);
+      return "unknown table " + name + "; expected one of " + String.join(", ", tables);
     }
     if (error.path("error_subtype").asText().equals("COLUMN_NOT_FOUND")) {
       String near = error.path("candidates").asText().replace(",", ", ");
-      return "there is no column " + name + (near.isEmpty() ? "" : "; do you mean " + near + "?");
+      return "unknown column " + name + (near.isEmpty() ? "" : "; did you mean " + near + "?");
     }
     return firstLine(message);
   }
 
   private static String firstLine(String message) {
-    return message.lines().findFirst().orElse("DuckDB gives no reason");
+    return message.lines().findFirst().orElse("unknown DuckDB error");
   }
 
   /** Line and column, counted from 1; empty where the error has no place. */

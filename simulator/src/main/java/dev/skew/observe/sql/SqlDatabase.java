@@ -141,7 +141,7 @@ public final class SqlDatabase implements AutoCloseable {
     int wanted = prepared.getParameterMetaData().getParameterCount();
     if (wanted != values.size()) {
       throw new SqlQueryException(
-          "the query has " + wanted + " '?' and got " + values.size() + " values for them");
+          "wrong number of values for '?' placeholders: expected " + wanted + ", got " + values.size());
     }
     for (int i = 0; i < wanted; i++) {
       prepared.setString(i + 1, values.get(i));
@@ -156,7 +156,7 @@ public final class SqlDatabase implements AutoCloseable {
     for (Table table : tables) {
       String name = table.schema().name();
       if (read.contains(name) && table.dropped() > 0) {
-        hints.add("the oldest %,d rows of %s are no longer there".formatted(table.dropped(), name));
+        hints.add("retention dropped the oldest rows of %2$s (%1$,d dropped)".formatted(table.dropped(), name));
       } else if (read.contains(name) && isEmpty(name)) {
         hints.add(name + " has no rows in this run");
       }
@@ -175,19 +175,19 @@ public final class SqlDatabase implements AutoCloseable {
         }
         if (parsed.path("statements").size() != 1) {
           throw new SqlQueryException(
-              "one question at a time, got " + parsed.path("statements").size());
+              "expected exactly one statement, got " + parsed.path("statements").size());
         }
         QueryTree tree = new QueryTree(parsed.path("statements").path(0));
         if (tree.changesAnything()) {
           throw new SqlQueryException(
-              "nothing can be changed here: the tables are a record of what was");
+              "the database is read-only");
         }
         return tree;
       }
     } catch (SQLException e) {
       throw errors.of(e, query, 0);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("DuckDB's parser gives no JSON", e);
+      throw new IllegalStateException("the DuckDB parser returned invalid JSON", e);
     }
   }
 
@@ -216,7 +216,7 @@ public final class SqlDatabase implements AutoCloseable {
         connection.close();
       }
     } catch (SQLException e) {
-      throw new IllegalStateException("DuckDB does not close", e);
+      throw new IllegalStateException("cannot close DuckDB", e);
     }
   }
 }

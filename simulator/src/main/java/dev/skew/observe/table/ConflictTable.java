@@ -23,16 +23,15 @@ final class ConflictTable implements Table {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "conflicts",
-          "Versions of an entity that clashed in the quorum store: a row for each version of each"
-              + " conflict.",
-          text("entity_id", "the key"),
-          number("version", "counts the versions of a conflict from 1"),
-          number("value_hash", "of the version's value, as in write_log; empty for a deletion"),
-          text("node_id", "the replica that found the conflict"),
-          time("detected_at", "when"),
-          time("resolved_at", "when it was over; empty while it is not"),
-          text("resolved_by", "policy, writer or operator; empty while it is not"),
-          text("ticket", "by which an operator merges it; empty where none is needed"));
+          "Conflicts in the quorum store, one row per sibling of each conflict.",
+          text("entity_id", "key"),
+          number("version", "sibling number within the conflict, starting at 1"),
+          number("value_hash", "hash of the value, as in write_log; NULL for a deletion"),
+          text("node_id", "replica that detected the conflict"),
+          time("detected_at", "detection time"),
+          time("resolved_at", "resolution time; NULL while unresolved"),
+          text("resolved_by", "policy, writer or operator; NULL while unresolved"),
+          text("ticket", "ticket for a manual merge; NULL if none is needed"));
 
   /** A conflict, from its beginning to its end. */
   private static final class Conflict {

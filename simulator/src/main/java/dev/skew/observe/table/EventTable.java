@@ -13,18 +13,17 @@ record EventTable(EventLog log) implements Table {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "events",
-          "What servers, services, clients and operators' tools wrote to their logs.",
-          time("time", "when the log pipeline took the line in"),
-          time("timestamp", "the line's own, by the clock of the node that wrote it"),
-          text("node_id", "who wrote it; operator for operators' tools"),
+          "Log lines from servers, services, clients and operator tools.",
+          time("time", "ingestion time"),
+          time("timestamp", "timestamp in the log line, from the clock of the node that wrote it"),
+          text("node_id", "node that wrote the line; operator for operator tools"),
           text("level", "debug, info, warn or error"),
           text(
               "component",
-              "the program: etcd, store, mysqld, client, audit, ntpd, systemd-resolved, or a"
-                  + " service's name"),
-          text("kind", "what happened, as role-changed"),
-          text("message", "the line"),
-          text("fields", "its structured fields, as JSON"));
+              "etcd, store, mysqld, server, client, audit, ntpd, systemd-resolved or a service name"),
+          text("kind", "event type, such as role-changed"),
+          text("message", "log message"),
+          text("fields", "structured fields, as JSON"));
 
   @Override
   public TableSchema schema() {

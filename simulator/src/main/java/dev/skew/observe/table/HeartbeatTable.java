@@ -14,13 +14,13 @@ final class HeartbeatTable implements Table {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "node_heartbeats",
-          "Which versions nodes have run: a row for each node and version.",
-          text("app_version", "as v2.1.0"),
-          text("node_id", "who sent the heartbeats"),
-          time("first_seen", "the first heartbeat with this version"),
-          time("last_seen", "the latest"),
+          "Application versions reported by heartbeats, one row per node and version.",
+          text("app_version", "version, such as v2.1.0"),
+          text("node_id", "node that sent the heartbeats"),
+          time("first_seen", "time of the first heartbeat with this version"),
+          time("last_seen", "time of the latest heartbeat with this version"),
           text("role", "etcd, store, mysql or service"),
-          text("region", "where it stands"));
+          text("region", "region of the node"));
 
   private record Life(Machine machine, Version version) {}
 

@@ -15,16 +15,15 @@ final class RaftLogAgent {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "raft_log",
-          "How far the log of each member of the consensus group is, each time it was asked"
-              + " (etcdctl endpoint status).",
-          time("time", "when it was asked"),
-          text("node_id", "the member"),
-          number("term", "the member's"),
-          number("log_index", "of the last entry in its log"),
-          number("committed_index", "up to where it knows that entries are committed"),
-          number("applied_index", "up to where its store has them"),
-          flag("is_leader", "whether it holds itself for the leader"),
-          text("leader_id", "whom it follows, itself where it leads; empty where it knows none"));
+          "Raft log position of each etcd member (etcdctl endpoint status), one row per poll.",
+          time("time", "poll time"),
+          text("node_id", "member name"),
+          number("term", "current term"),
+          number("log_index", "index of the last log entry"),
+          number("committed_index", "highest index known to be committed"),
+          number("applied_index", "highest index applied to the state machine"),
+          flag("is_leader", "whether the member considers itself the leader"),
+          text("leader_id", "current leader according to the member; NULL if it has none"));
 
   private final RowStore rows = new RowStore(SCHEMA);
 

@@ -21,26 +21,26 @@ final class ReplicationAgent {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "replication_status",
-          "What each replica says (SHOW REPLICA STATUS), and how old the newest transaction is that"
-              + " it and its source have.",
-          time("check_time", "when they were asked"),
-          text("replica_region", "where the replica stands"),
-          text("node_id", "the replica"),
-          text("source_id", "from whom it replicates"),
+          "Status of each MySQL replica (SHOW REPLICA STATUS) and the latest commit"
+ + " times on the replica and its source, one row per poll.",
+          time("check_time", "poll time"),
+          text("replica_region", "region of the replica"),
+          text("node_id", "replica name"),
+          text("source_id", "replication source"),
           number(
               "master_timestamp",
-              "when the source's newest transaction was committed, in ms since the Unix epoch by"
-                  + " the source's clock; empty while it does not answer"),
-          number("replica_timestamp", "the same of the replica's newest transaction"),
-          number("seconds_behind_source", "as the replica reckons; empty for NULL"),
+              "commit time of the latest transaction on the source, in Unix milliseconds"
+ + " on the source's clock; NULL while the source is unreachable"),
+          number("replica_timestamp", "source commit time of the latest transaction on the replica"),
+          number("seconds_behind_source", "lag reported by the replica; NULL if unknown"),
           text("io_running", "Yes, Connecting or No"),
-          flag("sql_running", "whether it executes what it has received"),
-          text("retrieved_gtid_set", "what it has received"),
-          text("executed_gtid_set", "what it has executed"),
-          number("last_io_errno", "0 for none"),
-          text("last_io_error", "the error's text"),
-          number("last_sql_errno", "0 for none"),
-          text("last_sql_error", "the error's text"));
+          flag("sql_running", "whether the SQL thread is running"),
+          text("retrieved_gtid_set", "transactions received"),
+          text("executed_gtid_set", "transactions executed"),
+          number("last_io_errno", "last I/O thread error code; 0 if none"),
+          text("last_io_error", "last I/O thread error message"),
+          number("last_sql_errno", "last SQL thread error code; 0 if none"),
+          text("last_sql_error", "last SQL thread error message"));
 
   private final RowStore rows = new RowStore(SCHEMA);
   private final List<Machine> machines;

@@ -20,32 +20,31 @@ final class RequestLog {
   private static final TableSchema REQUESTS =
       TableSchema.of(
           "requests",
-          "Requests of clients, and calls between services: a row each when the caller knows how it"
-              + " ended.",
-          time("time", "when it ended"),
-          text("status", "ok, failed, timeout, or unknown: perhaps done"),
-          number("retry_count", "how often it had been tried before"),
-          text("layer", "who was asked: consensus, store, replicas, or a service's name"),
-          text("caller", "the client, or the service's instance, that asked"),
-          text("node_id", "the server that was asked first; empty for calls between services"),
+          "Client requests and calls between services, one row per completed request.",
+          time("time", "completion time"),
+          text("status", "ok, failed, timeout or unknown (may have been applied)"),
+          number("retry_count", "number of earlier attempts"),
+          text("layer", "target: consensus, store, replicas or a service name"),
+          text("caller", "client or service instance that sent the request"),
+          text("node_id", "first server contacted; NULL for calls between services"),
           text("operation", "read, write or call"),
-          text("entity_id", "the first key; empty for calls between services"),
-          real("duration_ms", "over all tries; empty for calls between services"),
-          flag("is_critical", "whether its user calls it critical"),
-          text("error", "the server's words, or the client's own"));
+          text("entity_id", "first key; NULL for calls between services"),
+          real("duration_ms", "duration including retries; NULL for calls between services"),
+          flag("is_critical", "whether the request is marked critical"),
+          text("error", "error message from the server or the client"));
 
   private static final TableSchema WRITES =
       TableSchema.of(
           "writes",
-          "Writes of clients that were done or may have been, a row for each key.",
-          text("entity_id", "the key"),
-          number("value_hash", "of the value; empty for a deletion"),
-          text("node_id", "the server that was asked first"),
-          time("time", "when the client knew, or gave up"),
-          time("timestamp", "when it asked, by its own clock"),
-          text("client_id", "who wrote"),
-          text("layer", "consensus, store, replicas, or a service's name"),
-          text("status", "ok, or unknown: perhaps done"));
+          "Client writes that succeeded or have an unknown outcome, one row per key.",
+          text("entity_id", "key"),
+          number("value_hash", "hash of the value; NULL for a deletion"),
+          text("node_id", "first server contacted"),
+          time("time", "time of the response or timeout"),
+          time("timestamp", "request time, from the client's clock"),
+          text("client_id", "client that sent the write"),
+          text("layer", "consensus, store, replicas or a service name"),
+          text("status", "ok or unknown (may have been applied)"));
 
   private final SiteClocks clocks;
   private final RowStore requests = new RowStore(REQUESTS);

@@ -19,11 +19,11 @@ public record SampleTable(SeriesSource source) implements Table {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "samples",
-          "What was scraped or recorded: a row for each sample.",
-          text("metric", "its name"),
-          text("labels", "all others, as a JSON object"),
-          time("timestamp", "of the scrape"),
-          real("value", "none where the series ended"));
+          "Scraped and recorded metrics, one row per sample.",
+          text("metric", "metric name"),
+          text("labels", "labels other than the name, as a JSON object"),
+          time("timestamp", "scrape or rule evaluation time"),
+          real("value", "sample value; NULL for a staleness marker"));
 
   @Override
   public TableSchema schema() {

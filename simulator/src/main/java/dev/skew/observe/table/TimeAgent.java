@@ -18,18 +18,18 @@ final class TimeAgent {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "ntp_metrics",
-          "What the time daemon of each machine believes of its clock (ntpq -p), by the server that"
-              + " it follows, or else by its first.",
-          time("time", "when it was asked"),
-          text("node_id", "the machine"),
-          real("offset_ms", "the server's time less the machine's; positive where it is behind"),
-          real("jitter_ms", "how much offsets vary"),
-          real("delay_ms", "to the server and back"),
-          text("server", "which"),
-          number("stratum", "the machine's own; 16 while it follows nobody"),
-          text("reach", "the last eight polls in octal: 377 where all were answered"),
-          real("frequency_ppm", "by how much the daemon corrects the clock's rate"),
-          flag("is_synchronized", "whether the clock is in the loop"));
+          "NTP daemon status of each node (ntpq -p) for its selected server, or for"
+ + " its first server if none is selected.",
+          time("time", "poll time"),
+          text("node_id", "node name"),
+          real("offset_ms", "server time minus local time; positive if the local clock is behind"),
+          real("jitter_ms", "variation of recent offsets"),
+          real("delay_ms", "round-trip time to the server"),
+          text("server", "NTP server name"),
+          number("stratum", "stratum of the node; 16 while unsynchronized"),
+          text("reach", "last eight polls as an octal bit mask; 377 if all succeeded"),
+          real("frequency_ppm", "frequency correction applied by the daemon"),
+          flag("is_synchronized", "whether the clock is synchronized"));
 
   private final RowStore rows = new RowStore(SCHEMA);
 

@@ -15,16 +15,16 @@ final class WriteLog {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "write_log",
-          "Writes that servers took: the quorum store's own log, and of the others the writes that"
-              + " they acknowledged.",
-          text("entity_id", "the key"),
-          number("value_hash", "of the value; empty for a deletion"),
-          text("node_id", "the server that took the write"),
-          time("timestamp", "by that server's own clock"),
-          time("time", "when the log pipeline took the line in"),
-          text("version", "the write's version as the store has it; empty elsewhere"),
+          "Writes accepted by servers: the quorum store's write log, plus writes"
+ + " acknowledged by etcd and MySQL.",
+          text("entity_id", "key"),
+          number("value_hash", "hash of the value; NULL for a deletion"),
+          text("node_id", "server that accepted the write"),
+          time("timestamp", "write time, from the server's clock"),
+          time("time", "ingestion time"),
+          text("version", "version assigned by the quorum store; NULL for other layers"),
           text("layer", "store, consensus or replicas"),
-          flag("is_deletion", "whether the key was removed"));
+          flag("is_deletion", "whether the write deleted the key"));
 
   private final SiteClocks clocks;
   private final RowStore rows = new RowStore(SCHEMA);

@@ -43,7 +43,7 @@ public final class Labels implements Comparable<Labels> {
     Map<String, String> sorted = new TreeMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       if (sorted.put(namesAndValues[i], namesAndValues[i + 1]) != null) {
-        throw new IllegalArgumentException("label %s is given twice".formatted(namesAndValues[i]));
+        throw new IllegalArgumentException("duplicate label %s".formatted(namesAndValues[i]));
       }
     }
     return of(sorted);

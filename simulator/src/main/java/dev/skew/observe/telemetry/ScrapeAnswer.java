@@ -22,7 +22,7 @@ public record ScrapeAnswer(Kind kind, long afterNanos) {
 
   public ScrapeAnswer {
     if (afterNanos < 0) {
-      throw new IllegalArgumentException("nothing answers after " + afterNanos + " ns");
+      throw new IllegalArgumentException("scrape duration must not be negative, got " + afterNanos + " ns");
     }
   }
 

@@ -7,12 +7,12 @@ final class ScrapeReport {
 
   private static final List<Metric> METRICS =
       List.of(
-          Metric.gauge("up", "Whether the last scrape of the target was answered."),
-          Metric.gauge("scrape_duration_seconds", "How long the scrape took."),
-          Metric.gauge("scrape_samples_scraped", "Samples that the target exposed."),
+          Metric.gauge("up", "Whether the last scrape of the target succeeded."),
+          Metric.gauge("scrape_duration_seconds", "Duration of the scrape."),
+          Metric.gauge("scrape_samples_scraped", "Number of samples the target exposed."),
           Metric.gauge(
-              "scrape_samples_post_metric_relabeling", "Samples that were left to be stored."),
-          Metric.gauge("scrape_series_added", "Series that the scrape before did not have."));
+              "scrape_samples_post_metric_relabeling", "Number of samples remaining after metric relabeling."),
+          Metric.gauge("scrape_series_added", "Number of new series in this scrape."));
 
   private final TimeSeriesStore store;
   private final List<StoredSeries> series;

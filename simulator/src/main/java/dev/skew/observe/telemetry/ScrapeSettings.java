@@ -21,7 +21,7 @@ public record ScrapeSettings(
   public ScrapeSettings {
     if (intervalNanos < SimTime.MILLISECOND || intervalNanos % SimTime.MILLISECOND != 0) {
       throw new IllegalArgumentException(
-          "scrape interval must be whole milliseconds, got " + intervalNanos + " ns");
+          "scrape interval must be a whole number of milliseconds, got " + intervalNanos + " ns");
     }
     if (timeoutNanos <= 0 || timeoutNanos > intervalNanos) {
       throw new IllegalArgumentException(

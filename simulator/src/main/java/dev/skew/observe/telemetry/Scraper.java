@@ -43,7 +43,7 @@ public final class Scraper {
     TargetLoop known = loops.get(target.labels());
     if (known != null) {
       if (!known.isLeaving()) {
-        throw new IllegalArgumentException("target " + target.labels() + " is there already");
+        throw new IllegalArgumentException("target " + target.labels() + " already exists");
       }
       known.stay(target);
       return;
@@ -62,7 +62,7 @@ public final class Scraper {
   public void remove(Labels target) {
     TargetLoop loop = loops.get(target);
     if (loop == null || loop.isLeaving()) {
-      throw new IllegalArgumentException("there is no target " + target);
+      throw new IllegalArgumentException("unknown target " + target);
     }
     loop.leave();
   }

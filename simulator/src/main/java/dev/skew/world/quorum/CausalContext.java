@@ -103,7 +103,7 @@ final class CausalContext {
     }
     int end = text.indexOf(';', from);
     if (end < 0) {
-      throw new IllegalArgumentException("context \"" + text + "\" has no end");
+      throw new IllegalArgumentException("context \"" + text + "\" is truncated");
     }
     return end + 1;
   }

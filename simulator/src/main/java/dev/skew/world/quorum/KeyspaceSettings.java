@@ -22,16 +22,16 @@ public record KeyspaceSettings(
   public KeyspaceSettings {
     if (name.isBlank() || name.indexOf(':') >= 0) {
       throw new IllegalArgumentException(
-          "a keyspace's name must not be blank nor hold a colon, got \"" + name + "\"");
+          "keyspace name must not be blank or contain a colon, got \"" + name + "\"");
     }
     if (isCommitWaiting && !versioning.isByTimestamp()) {
       throw new IllegalArgumentException(
-          "keyspace %s: commit-wait needs versions by timestamp, not %s"
+          "keyspace %s: commit-wait requires timestamp versioning, got %s"
               .formatted(name, versioning.label()));
     }
     if (merging.isByPolicy() && versioning != Versioning.VECTOR_CLOCK) {
       throw new IllegalArgumentException(
-          "keyspace %s: only vector-clock keeps versions to merge, not %s"
+          "keyspace %s: merging siblings requires vector-clock versioning, got %s"
               .formatted(name, versioning.label()));
     }
   }
@@ -73,7 +73,7 @@ public record KeyspaceSettings(
 
     public Merging {
       if (limit < 2) {
-        throw new IllegalArgumentException("a merge is of 2 values at least, got " + limit);
+        throw new IllegalArgumentException("merge limit must be at least 2, got " + limit);
       }
     }
 
@@ -96,11 +96,11 @@ public record KeyspaceSettings(
 
     public Replication {
       if (copies < 1 || copies > MAX_COPIES) {
-        throw new IllegalArgumentException("N must lie in 1 to 30, got " + copies);
+        throw new IllegalArgumentException("N must be between 1 and 30, got " + copies);
       }
       if (writeAcks < 1 || writeAcks > copies || readReplies < 1 || readReplies > copies) {
         throw new IllegalArgumentException(
-            "W and R must lie in 1 to N, got N %d, W %d, R %d"
+            "W and R must be between 1 and N, got N %d, W %d, R %d"
                 .formatted(copies, writeAcks, readReplies));
       }
     }

@@ -14,7 +14,7 @@ public record StoreLies(double probability, boolean values, boolean stale, boole
 
   public StoreLies {
     if (!(probability >= 0 && probability <= 1)) {
-      throw new IllegalArgumentException("probability must lie in [0, 1], got " + probability);
+      throw new IllegalArgumentException("probability must be between 0 and 1, got " + probability);
     }
   }
 }

@@ -34,12 +34,12 @@ public record StoreSettings(
       for (int j = 0; j < i; j++) {
         if (keyspaces.get(i).name().equals(keyspaces.get(j).name())) {
           throw new IllegalArgumentException(
-              "keyspace " + keyspaces.get(i).name() + " is set up twice");
+              "keyspace " + keyspaces.get(i).name() + " is defined twice");
         }
       }
     }
     if (vnodes < 1 || vnodes > 1024) {
-      throw new IllegalArgumentException("vnodes must lie in 1 to 1024, got " + vnodes);
+      throw new IllegalArgumentException("vnodes must be between 1 and 1024, got " + vnodes);
     }
   }
 
@@ -143,8 +143,8 @@ public record StoreSettings(
         new Requests(2 * SimTime.SECOND, 5 * SimTime.SECOND, 50 * SimTime.MILLISECOND, 100);
 
     public Requests {
-      positive("write time-out", writeTimeoutNanos);
-      positive("read time-out", readTimeoutNanos);
+      positive("write timeout", writeTimeoutNanos);
+      positive("read timeout", readTimeoutNanos);
       notNegative("speculative retry", speculativeRetryNanos);
       positive("sibling limit", maxSiblings);
     }
@@ -172,7 +172,7 @@ public record StoreSettings(
     public Repair {
       if (!(backgroundReadChance >= 0 && backgroundReadChance <= 1)) {
         throw new IllegalArgumentException(
-            "background read chance must lie in [0, 1], got " + backgroundReadChance);
+            "background read repair probability must be between 0 and 1, got " + backgroundReadChance);
       }
       notNegative("tombstone grace", tombstoneGraceNanos);
     }
@@ -305,9 +305,9 @@ public record StoreSettings(
     public static final Byzantine OFF = new Byzantine(false, 0);
 
     public Byzantine {
-      notNegative("number of masked liars", masking);
+      notNegative("number of masked Byzantine nodes", masking);
       if (masking > 0 && !detects) {
-        throw new IllegalArgumentException("masking needs to compare what replicas say");
+        throw new IllegalArgumentException("masking requires Byzantine detection to be enabled");
       }
     }
 
