@@ -1,8 +1,8 @@
 name: asymmetric-network
-teaches: "one node sends 100 ± 50 ms late: no false deaths"
+teaches: "100 ± 50 ms of outbound latency on one node causes no false failure detection"
 description: >
-  The fourth experiment of the time checklist. What one node sends takes 100 ms, give or take 50;
-  what it is sent takes no longer than before. It is slow in one direction, and it is not dead.
+  One etcd member has outbound latency only. Its outgoing packets are delayed by 100 ms ± 50 ms;
+  incoming packets are unaffected. The other members must not treat it as failed.
 start: 2026-11-01T09:00:00Z
 duration: 3m
 
@@ -28,18 +28,18 @@ timeline:
 
 drill:
   hints:
-    - where: "compare the members' round trips: promql 'rate(etcd_network_peer_round_trip_time_seconds_sum[1m])'"
-      what: "what one member sends comes late, what it receives does not"
+    - where: "compare peer round-trip times: promql 'rate(etcd_network_peer_round_trip_time_seconds_sum[1m])'"
+      what: "one member has outbound latency but no inbound latency"
 
 expect:
   - measure: leader-changes
     comparator: equal
     value: 0
-    comment: no false deaths
+    comment: no false failure detection
   - measure: write-availability
     comparator: at-least
     value: 99%
     comment: the protocol handles asymmetry
-  - { measure: write-p99, comparator: at-least, value: 50ms, comment: which it has to }
+  - { measure: write-p99, comparator: at-least, value: 50ms, comment: the added latency reaches clients }
   - invariant: linearizability
   - invariant: acknowledged-writes

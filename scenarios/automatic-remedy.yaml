@@ -1,10 +1,10 @@
 name: automatic-remedy
-teaches: "an alert carries out its own remedy: writes find their quorum again two minutes after the links grew slow, and nobody was woken"
+teaches: "auto-remediation restores write quorums within two minutes, without operator action"
 description: >
-  What is in write-quorum-failures, with nobody there: the links between stores become so slow that
-  a quorum often answers just after the coordinator has given the write up. A monitoring system
-  scrapes the stores, the share of writes without a quorum crosses its threshold, and ten seconds
-  after the alert a machine lets coordinators and clients wait three times longer.
+  An alert triggers auto-remediation of write quorum failures. As in write-quorum-failures, latency
+  between store nodes rises until quorums often respond just after the coordinator times out.
+  WriteQuorumFailures fires, and ten seconds later coordinator and client timeouts are tripled
+  without operator action.
 duration: 4m
 
 topology:
@@ -31,7 +31,7 @@ timeline:
   - id: slow-links
     at: 20s
     fault: chaos network delay --nodes role:store --peers role:store --latency 45ms --jitter 10ms --distribution normal
-    comment: and they stay slow
+    comment: the latency is never cleared
 
 remedies:
   - { alert: WriteQuorumFailures, after: 10s, fault: chaos store timeout --factor 3 }

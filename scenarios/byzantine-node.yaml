@@ -1,11 +1,12 @@
 name: byzantine-node
-teaches: "one store lies in a tenth of its answers: three answers convict it, a majority puts it into quarantine within 30 s"
+teaches: "a store node that corrupts 10% of its responses is detected and quarantined within 30 s"
 description: >
-  One store answers a tenth of its peers' reads with another value, or with an old value under the
-  newest timestamp, and lies about the digests of its rows. A quorum read that finds two values for
-  one write, or a write that only one replica has first hand, asks a third replica; whom two
-  contradict is accused, and a majority of the members decides on its quarantine: nobody reads from
-  it, nobody counts on it, nobody listens to it, and what it should have is kept for it.
+  A Byzantine store node is detected and quarantined. It answers 10% of peer reads with a corrupted
+  value, or a stale value under the newest timestamp, and reports false row digests. A quorum read
+  queries a third replica when it finds two values for one write, or a write that only one replica
+  received directly. A replica that two others contradict is accused, and a majority of members
+  votes to quarantine it. It is then excluded from reads and quorums, its messages are ignored, and
+  its writes are held for later delivery.
 duration: 2m
 
 topology:
@@ -41,8 +42,8 @@ timeline:
 
 drill:
   hints:
-    - where: "ask the stores whom they no longer trust: promql quarantined_node"
-      what: "one store answers what no other one holds"
+    - where: "check for quarantined store nodes: promql quarantined_node"
+      what: "one store node returns values that no other replica has"
 
 expect:
   - { event: quarantined, comparator: equal, value: 1 }
@@ -53,4 +54,4 @@ expect:
   - { measure: conflicts-resolved, comparator: at-least, value: 99% }
   - invariant: acknowledged-writes
   - invariant: phantom-writes
-    comment: nobody reads a lie
+    comment: no client reads a corrupted value

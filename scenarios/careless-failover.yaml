@@ -1,11 +1,11 @@
 name: careless-failover
-teaches: "after GitHub 2018: a replica is promoted by force while the primary is cut off and alive: two primaries; error 1062; acknowledged writes are lost"
+teaches: "forced promotion during a partition causes two primaries, error 1062 and lost writes (based on GitHub 2018)"
 description: >
-  After GitHub, 21 October 2018: the east, with the primary, is cut off for 43 seconds, and a replica
-  in the west is promoted without the primary's consent and without fencing it. Applications in the
-  east go on writing to the old primary, those in the west to the new one; neither log is a beginning
-  of the other. When the old primary is made a replica of the new one by force, its applier stops at
-  the first row that both have inserted. What only the old primary had is lost to everybody else.
+  A forced MySQL failover without fencing loses acknowledged writes. Based on the GitHub incident of
+  21 October 2018. The east region, which hosts the primary, is partitioned for 43 seconds, and a
+  replica in the west is promoted. Each region writes to its own primary, so the binary logs
+  diverge. When the old primary is forced to replicate from the new one, its applier stops at the
+  first duplicate key. Transactions that exist only on the old primary are lost.
 start: 2018-10-21T22:52:00Z
 duration: 3m
 
@@ -38,15 +38,15 @@ timeline:
   - at: [40s, 45s]
     for: 43s
     fault: chaos network partition --nodes mysql-0,client-0 --clients
-    comment: the hub in the east loses its way to the west, with everybody behind it
+    comment: the east region and its clients are partitioned from the west
   - at: [55s, 60s]
     fault: chaos replication promote --node mysql-1
-    comment: refused, since the primary cannot be asked
+    comment: refused because the primary is unreachable
   - at: [62s, 66s]
     fault: chaos replication promote --node mysql-1 --force
   - at: 120s
     fault: chaos replication follow --nodes mysql-0 --source mysql-1
-    comment: refused, since it holds what the new primary never had
+    comment: refused because the old primary has errant transactions
   - at: 125s
     fault: chaos replication follow --nodes mysql-0 --source mysql-1 --force
 
@@ -54,18 +54,18 @@ expect:
   - event: fault-refused
     comparator: equal
     value: 2
-    comment: the tool warned both times
+    comment: both unforced commands are refused
   - measure: primaries
     comparator: equal
     value: 2
     start: 70s
     end: 120s
     continuous: true
-    comment: both took writes
+    comment: both servers accept writes
   - measure: transactions-lost
     comparator: at-least
     value: 100
-    comment: what the east wrote while it was alone, and until it was taken down
+    comment: writes accepted in the east between the partition and the demotion
   - measure: errant-transactions
     comparator: at-least
     value: 100
@@ -76,6 +76,6 @@ expect:
     where: { node: mysql-0, code: 1062 }
     comparator: equal
     value: 1
-    comment: a row that both sides have inserted
+    comment: both sides inserted the same key
   - invariant: acknowledged-writes
     verdict: violated

@@ -1,13 +1,11 @@
 name: cascade-timeout
-teaches: "a timeout ladder stands upside down, and the database is slow: mended while the database stays slow"
+teaches: "inverted timeouts cascade when the database slows down; fixing them restores service while it is still slow"
 description: >
-  The playbook's cascading timeouts. The database answers in 1.2 seconds instead of 50 ms and would
-  still be in time, but the gateway waits one second only for svc-order, which itself waits two for
-  the database: a timeout ladder that is upside down. Every order is given up, tried again and done
-  for nobody, and its attempts fill the gateway until requests fail that need no order. The
-  operators find the ladder and apply the playbook: timeouts are set to the sum of those below and
-  half as much again, what is not critical is shed at the gateway until the queues are short, and
-  reads come from caches, however old what they hold. The database stays slow.
+  Inverted timeouts turn a slow database into a cascading failure. Database latency rises from 50 ms
+  to 1.2 s. That is within svc-order's 2 s timeout, but the gateway waits only 1 s for svc-order.
+  Every order times out and is retried, which saturates the gateway until unrelated requests fail
+  too. Operators shed non-critical load, set each timeout to 1.5 times the sum of its downstream
+  timeouts, and serve stale reads from caches. The database stays slow.
 duration: 2m
 
 topology:
@@ -48,7 +46,7 @@ workloads:
 timeline:
   - at: 20s
     fault: chaos service slow --service database --factor 24
-    comment: and it stays slow
+    comment: the slowdown is never cleared
   - id: shed
     at: 60s
     for: 25s
@@ -56,7 +54,7 @@ timeline:
   - id: budget
     at: 75s
     fault: chaos service timeout-budget
-    comment: for api-gw:svc-order the two seconds below, and half as much again
+    comment: sets api-gw:svc-order to 1.5 times the downstream timeout of 2 s
   - id: cache
     at: 80s
     fault: chaos service cache --mode stale
@@ -68,35 +66,35 @@ expect:
     value: 40%
     start: 40s
     end: 60s
-    comment: half of the requests need no order, and most of them fail all the same
+    comment: requests that do not call svc-order fail too
   - event: service-attempt-ended
     where: { edge: "api-gw:svc-order", outcome: ok }
     comparator: equal
     value: 0
     start: 30s
     end: 60s
-    comment: the edge whose timeout is of no use
+    comment: this edge's timeout is too short for any call to succeed
   - event: service-attempt-ended
     where: { edge: "svc-order:database", outcome: timeout }
     comparator: equal
     value: 0
-    comment: although the database is always in time
+    comment: the database always responds within its timeout
   - { measure: wasted-work, comparator: at-least, value: 50%, start: 40s, end: 60s }
   - measure: critical-success
     comparator: at-least
     value: 10%
     start: 70s
     end: 75s
-    comment: critical ones that need no order; without shedding there is none
+    comment: shedding lets critical requests that do not call svc-order succeed
   - { measure: critical-success, comparator: at-least, value: 95%, start: 80s, end: 85s }
   - measure: request-success
     comparator: at-least
     value: 99%
     start: 95s
-    comment: as slow a database as before, and a ladder that stands
+    comment: the corrected timeouts tolerate the slow database
   - { measure: retry-amplification, comparator: at-most, value: 1.1, start: 95s }
   - measure: request-p50
     comparator: at-most
     value: 500ms
     start: 100s
-    comment: more than half of the requests wait for no database
+    comment: most requests do not wait for the database

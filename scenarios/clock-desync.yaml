@@ -1,9 +1,9 @@
 name: clock-desync
-teaches: "chaos menu 4: a fifth of the clocks gain 50 ms a minute: commit-wait increases, no conflicts"
+teaches: "drift of 50 ms per minute on 20% of the clocks increases commit-wait but causes no conflicts"
 description: >
-  The fourth line of the chaos menu. A fifth of the clocks gain 50 ms a minute, more than NTP may
-  slew. A store that waits until a timestamp is past on every clock must wait longer, and no two
-  writes may ever clash.
+  20% of the clocks drift by 50 ms per minute, faster than NTP can slew. The quorum store uses
+  commit-wait: it delays each write until its timestamp has passed on every clock. Commit-wait must
+  grow, and no writes may conflict.
 start: 2026-11-01T09:00:00Z
 duration: 12m
 
@@ -35,8 +35,8 @@ timeline:
 
 drill:
   hints:
-    - where: "compare the clocks, and again a minute later: promql 'topk(2, abs(node_ntp_offset_seconds))'"
-      what: "one clock runs fast and gets further away"
+    - where: "compare clock offsets now and a minute later: promql 'topk(2, abs(node_ntp_offset_seconds))'"
+      what: "one clock runs fast, so its offset keeps growing"
 
 expect:
   - measure: commit-wait-growth

@@ -1,9 +1,8 @@
 name: clock-skew-injection
-teaches: "a fifth of the clocks are set 30 s ahead: no split brain, no data corruption"
+teaches: "stepping 20% of the clocks 30 s ahead causes no split brain or data corruption"
 description: >
-  The first experiment of the time checklist. Somebody sets a fifth of the clocks half a minute
-  ahead. Timers run at a clock's rate and not by its reading: the system goes on as if nothing had
-  happened.
+  20% of the clocks are stepped 30 seconds ahead. Timers use monotonic time, so the cluster is
+  unaffected.
 start: 2026-11-01T09:00:00Z
 duration: 3m
 
@@ -38,14 +37,14 @@ timeline:
 
 drill:
   hints:
-    - where: "compare the clocks: promql 'abs(node_ntp_offset_seconds) > 0.1'"
+    - where: "compare clock offsets: promql 'abs(node_ntp_offset_seconds) > 0.1'"
       what: "some clocks are half a minute ahead"
 
 expect:
   - measure: write-availability
     comparator: at-least
     value: 99.9%
-    comment: the system continues
+    comment: the cluster stays available
   - measure: read-availability
     comparator: at-least
     value: 99.9%
@@ -53,9 +52,9 @@ expect:
   - measure: leader-changes
     comparator: equal
     value: 0
-    comment: nobody's election timer was set
+    comment: election timers are unaffected
   - event: clock-stepped
-    comment: the logs tell of it
+    comment: the clock step is logged
   - measure: split-brain-time
     comparator: equal
     value: 0s
@@ -64,7 +63,7 @@ expect:
     comparator: at-least
     value: 29s
     edge: any
-    comment: the clocks were really apart
+    comment: the injected skew took effect
   - invariant: linearizability
     workload: config
   - invariant: acknowledged-writes

@@ -1,10 +1,10 @@
 name: conflict-backlog
-teaches: "both sides of a partition take carts; a policy merges 99 % of the conflicts, the rest waits for an operator"
+teaches: "both sides of a partition accept writes; a merge policy resolves 99% of the conflicts and an operator the rest"
 description: >
-  A shop that never refuses a write (sloppy quorums) is cut in two for a minute. Versions pile up
-  side by side, and every second each store merges what the keyspace's policy can decide: a cart
-  holds what both held. An order is believed only up to three values; where more were put together,
-  an operator looks, and keeps them all. Nothing that was acknowledged is lost.
+  A partition builds a backlog of write conflicts. A quorum store with sloppy quorums accepts writes
+  on both sides for a minute, and siblings accumulate. Every second, each node merges the siblings
+  that the keyspace policy can resolve: carts by union, orders only up to three values. An operator
+  merges the remaining orders. No acknowledged write is lost.
 start: 2026-11-01T09:00:00Z
 duration: 4m
 
@@ -56,7 +56,7 @@ expect:
     value: 20
     edge: any
     end: 130s
-    comment: versions pile up side by side
+    comment: siblings accumulate
   - measure: conflicts
     comparator: at-least
     value: 1000
@@ -66,7 +66,7 @@ expect:
   - measure: conflicts-manual
     comparator: at-least
     value: 1
-    comment: orders of more than three values
+    comment: orders with more than three values
   - measure: conflicts-resolved
     comparator: at-least
     value: 99%
@@ -75,11 +75,11 @@ expect:
     value: 1
     start: 200s
     end: 209s
-    comment: the policies have done what they could
+    comment: some conflicts need a manual merge
   - measure: unresolved-conflicts
     comparator: equal
     value: 0
-    comment: the operator has done the rest
+    comment: the operator merged the remaining conflicts
   - measure: conflict-backlog
     comparator: equal
     value: 0

@@ -1,11 +1,10 @@
 name: consistency-lag
-teaches: "two replicas have more reads than they can answer, and what they should apply waits behind them: a third one takes the load and the lag with it"
+teaches: "overloaded read replicas lag; adding a third replica removes the lag"
 description: >
-  An alert of the truth-health page: the 99th percentile of the consistency lag is above five
-  seconds, and the remedy beside it is to scale read replicas. Reads grow by four fifths, to more than two
-  replicas can answer; transactions from the primary wait in the same queue, and the replicas fall
-  behind. The operators add a third replica, which first catches up from the primary's log. The
-  load stays.
+  Read overload causes replication lag until a replica is added. Read traffic grows by 80%, beyond
+  the capacity of two replicas. Replicated transactions wait in the same queue, p99 consistency lag
+  exceeds five seconds, and ConsistencyLagHigh fires. Operators add a third replica, which first
+  catches up from the primary's binary log. The load stays high.
 duration: 3m
 
 topology:
@@ -35,7 +34,7 @@ timeline:
   - id: not-yet
     at: 3s
     fault: chaos replication remove-replica --nodes mysql-3
-    comment: a machine that nobody uses
+    comment: keep this server as a spare
   - id: more-reads
     at: 30s
     for: 140s
@@ -52,7 +51,7 @@ expect:
     value: 5s
     start: 60s
     end: 69s
-    comment: the page's threshold for waking somebody
+    comment: the paging threshold
   - measure: replica-lag-p99
     comparator: at-most
     value: 1s

@@ -1,13 +1,12 @@
 name: double-vote
-teaches: "one of four members votes twice in a term: no second leader comes of it, the losing candidate has the proof, the group removes the liar within 30 s"
+teaches: "in a four-member cluster, a double vote elects no second leader, and the Byzantine member is removed within 30 s"
 description: >
-  A member of the consensus group votes for two candidates in one term, nine times of ten that it
-  could. Members do not ask before they campaign (pre-vote is off), links are slow, and the leader
-  crashes again and again, so that candidacies collide. When an election is over the losers tell who
-  voted for them; whoever sees one voter with two candidates of a term has proof, shows it to all, and
-  the leader has the liar removed by a change of members, which is committed as every other entry.
-  Four members bear the loss of no more of them than three do, but two majorities of four have two in
-  common, and one liar elects no second leader.
+  A Byzantine etcd member votes twice in a term and is removed. It double-votes at 90% of its
+  opportunities. Pre-vote is off, links are slow and the leader crashes repeatedly, so elections are
+  contested. Losing candidates publish their voters. A member that sees two votes from one voter in
+  a term broadcasts the evidence, and the leader removes that voter by a committed membership
+  change. Four members tolerate no more crashes than three, but any two majorities share two
+  members, so one Byzantine member cannot elect a second leader.
 start: 2026-11-01T09:00:00Z
 duration: 3m
 
@@ -19,7 +18,7 @@ topology:
 consensus: { preVote: false, voteEvidence: true }
 
 links:
-  # A request for votes takes longer than a tick, so that others campaign before it has arrived.
+  # A vote request takes longer than a tick, so other members campaign before it arrives.
   default: { latency: { mean: 150ms, jitter: 20ms } }
   clients: { latency: 5ms }
 

@@ -1,12 +1,10 @@
 name: duplicate-operations
-teaches: "answers come after their callers have tried again: idempotency keys end the duplicates, breakers the load, timeouts twice as long the cause"
+teaches: "retries duplicate writes: idempotency keys stop the duplicates, circuit breakers cut the load, longer timeouts fix the cause"
 description: >
-  The playbook's duplicate operations. Half of the answers of the database come after the caller
-  has given up and asked again, and every attempt that was given up has had its effect. The
-  operators do what the playbook says, one thing after another: emergency idempotency keys let each
-  write have its effect once, however often it is tried; circuit breakers stop callers that fail
-  most of the time from asking at all; timeouts twice as long let answers come in time, and what
-  made the duplicates is gone. The database stays slow for as long as all of this lasts.
+  Retries after timeouts cause duplicate writes. Half of the database's responses arrive after the
+  caller has retried, and each abandoned attempt still takes effect. Operators follow the runbook:
+  idempotency keys stop the duplicates, circuit breakers reduce the load, and doubled timeouts
+  remove the cause. The database stays slow throughout the response.
 duration: 90s
 
 topology:
@@ -60,13 +58,13 @@ expect:
     value: 90%
     start: 20s
     end: 40s
-    comment: too many time out
+    comment: many attempts time out
   - { measure: duplicate-effects, comparator: at-least, value: 100, start: 20s, end: 40s }
   - measure: duplicate-effects
     comparator: equal
     value: 0
     start: 42s
-    comment: what was under way when the keys came has ended
+    comment: requests in flight before idempotency keys were enabled have finished
   - measure: breaker-open-time
     comparator: at-least
     value: 1s
@@ -77,11 +75,11 @@ expect:
     value: 1.2
     start: 47s
     end: 57s
-    comment: two attempts a request before; an open breaker lets none through
+    comment: open breakers reduce the load from two attempts per request
   - measure: attempt-success
     comparator: at-least
     value: 98%
     start: 62s
     end: 80s
-    comment: as slow a database as before, and answers in time
+    comment: the slow database now responds within the timeout
   - { measure: request-success, comparator: at-least, value: 98%, start: 62s }

@@ -1,11 +1,10 @@
 name: fork-halted-writes
-teaches: "an alert halts the writes that can wait: a leader that was cut off appends half as much that will be lost"
+teaches: "freezing non-critical writes on an alert halves the uncommitted entries on a partitioned leader"
 description: >
-  What is in multiple-leaders, with nobody there: a leader is cut off, leads on in its old term, for
-  members do not check their quorum, and appends what it can never commit. The alert ForkDetected
-  carries out the remedy that it names, halt non-critical writes, and the front turns them away. Three
-  writes in ten are critical and go on, so that the fork still grows, more slowly. When to resume is
-  for people to say.
+  Auto-remediation freezes non-critical writes when the Raft log forks. As in multiple-leaders,
+  check-quorum is off, so a partitioned leader keeps appending entries that it cannot commit.
+  ForkDetected fires and triggers the freeze. The 30% of writes that are critical continue, so the
+  fork grows more slowly. Resuming writes is left to an operator.
 duration: 3m
 
 topology:
@@ -42,7 +41,7 @@ expect:
     value: 350
     start: 129s
     end: 130s
-    comment: most of what would have been lost was never taken
+    comment: most writes that could not have committed were rejected
   - { measure: writes-frozen, comparator: at-least, value: 100 }
   - { invariant: one-leader-per-term }
   - { invariant: linearizability }

@@ -1,9 +1,9 @@
 name: honest-but-late
-teaches: "stores that are slow, frozen, cut off, late or wrong about the time are accused of no lie"
+teaches: "slow, paused, partitioned or clock-skewed store nodes are not mistaken for Byzantine nodes"
 description: >
-  Nobody lies. Stores are slow, frozen, cut off and killed, links lose and reorder, clocks jump by
-  minutes: replicas are stale, answers are late, versions tie. None of it is a lie, and none of it
-  is taken for one.
+  Ordinary faults cause no false positives in Byzantine detection. Store nodes are slowed, paused,
+  partitioned and crashed, links drop and duplicate packets, and clocks jump by minutes. Replicas
+  become stale, responses arrive late and versions tie, but no node is accused.
 duration: 60s
 
 topology:

@@ -1,14 +1,12 @@
 name: impossible-timestamps
-teaches: "a clock lives in another time, and its last writes win: ntp is started again, the clock set, the store restarted, and meanwhile nobody asks the node"
+teaches: "future timestamps shadow later writes: cordon the node, restart NTP, step the clock and restart the node"
 description: >
-  The playbook's impossible timestamps. The time daemon of one store has died, and its clock was set
-  five minutes ahead. Last write wins by clocks: what this node stamps hides whatever the others
-  write to the same keys for five minutes, and their clients are told that all is well. Its hybrid
-  logical clock drags nobody along, for the others refuse what is so far ahead. The operators look
-  at ntpq -p, take the node out of the balancers, start ntp again, step the clock, restart the store,
-  which never stamps earlier than it has before, as Cassandra's coordinators never do, and put the
-  node back. What was hidden until then stays lost: the playbook ends the damage, it does not undo it.
-  Newcomers, who sign up while the node is out, lose nothing.
+  A clock five minutes ahead causes silent data loss under last-write-wins. One store node's NTP
+  daemon stops and its clock is stepped forward. Its writes shadow other acknowledged writes to the
+  same keys for five minutes. Peers reject its hybrid logical clock as too far ahead, so the skew
+  does not spread. Operators cordon the node, restart NTP, step the clock, restart the node and
+  uncordon it. The restart is needed because, as in Cassandra, a coordinator's timestamps never
+  decrease. Writes already shadowed stay lost; keys created during the cordon are unaffected.
 start: 2026-11-01T03:00:00Z
 duration: 5m
 
@@ -28,7 +26,7 @@ workloads:
     keys: { keyspace: profiles, count: 2000 }
     mix: { quorum: 50, write: 50 }
     stop: 270s
-  # New keys, written often: each write that is stamped ahead would hide many.
+  # New, frequently written keys: one future timestamp would shadow many writes.
   - name: newcomers
     target: store
     open: { rate: 20/s, sessions: 20 }
@@ -50,7 +48,7 @@ timeline:
     at: 80s
     for: 50s
     fault: chaos node cordon --nodes store-3
-    comment: out of the balancers until its clock is right
+    comment: removed from load balancing until its clock is correct
   - id: remedy
     at: 100s
     nodes: store-3
@@ -58,7 +56,7 @@ timeline:
   - id: restart
     at: 115s
     fault: chaos node restart --nodes store-3
-    comment: its process remembers the future
+    comment: the process retains its last, future timestamp
 
 expect:
   - { measure: clock-skew, comparator: at-most, value: 100ms, end: 29s, continuous: true }
@@ -74,14 +72,14 @@ expect:
     value: 100ms
     start: 110s
     continuous: true
-    comment: well below the 100 ms from which the playbook acts
+    comment: within the runbook's 100 ms threshold
   - event: message-delivered
     where: { to: store-3, channel: client-request }
     comparator: equal
     value: 0
     start: 81s
     end: 129s
-    comment: nobody asks the node until its clock is right
+    comment: the cordoned node receives no client requests
   - measure: uncertainty-broken
     comparator: at-least
     value: 1
@@ -90,11 +88,11 @@ expect:
   - measure: write-availability
     comparator: at-least
     value: 99.9%
-    comment: nobody was told that anything was wrong
+    comment: clients see no errors
   - measure: acknowledged-writes-lost
     comparator: at-most
     value: 650
-    comment: a node that is asked too early, or puts off its restart, hides two or three times as many
+    comment: uncordoning early or delaying the restart loses two to three times as many
   - invariant: acknowledged-writes
     verdict: violated
-    comment: hidden behind what came from the future
+    comment: shadowed by writes with future timestamps

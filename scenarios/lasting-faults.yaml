@@ -1,9 +1,9 @@
 name: lasting-faults
-teaches: "a partition, a drift and a replica that falls behind, each for a quarter of an hour: what a rule that waits ten minutes can find"
+teaches: "a partition, clock drift and replication lag last at least 15 minutes, long enough for rules with `for: 10m`"
 description: >
-  For alert rules that wait. A group of five, a database with two replicas and a light load; three
-  faults, each of which lasts longer than most public rules wait. `./skew tune` lives through them one
-  at a time.
+  Three long faults for testing alert rules with long `for` durations. Five etcd members and a MySQL
+  primary with two replicas run under light load. A partition, clock drift and replication lag each
+  outlast the `for` duration of most public rules. `skew tune` injects them one at a time.
 start: 2026-11-01T09:00:00Z
 duration: 40m
 
@@ -47,13 +47,13 @@ expect:
   - measure: write-availability
     comparator: at-least
     value: 90%
-    comment: the majority goes on
+    comment: the majority stays available
   - measure: replica-lag-max
     comparator: at-least
     value: 1m
     start: 15m
     end: 25m
-    comment: a replica whose disk is slow falls behind for as long as it is
+    comment: the replica falls behind while its disk is slow
   - measure: diverged-replicas
     comparator: equal
     value: 0

@@ -1,8 +1,8 @@
 name: message-loss
-teaches: "every node drops a tenth of what arrives: retries succeed, no phantom writes"
+teaches: "with 10% packet loss on every node, retries succeed and there are no phantom writes"
 description: >
-  The third experiment of the time checklist. Every node drops a tenth of what arrives. TCP sends
-  it again: the tail of the latency grows, nothing is lost and nothing appears from nowhere.
+  Every node drops 10% of incoming packets. TCP retransmits them, so tail latency grows, but there
+  are no lost or phantom writes.
 start: 2026-11-01T09:00:00Z
 duration: 3m
 
@@ -33,19 +33,18 @@ timeline:
 
 drill:
   hints:
-    - where: "compare what is asked with what is answered: promql '1 - sum by (destination) (rate(messages_received_total[1m])) / sum by (destination) (rate(messages_sent_total[1m]))'"
-      what: "every tenth packet is lost"
+    - where: "compare messages sent with messages received: promql '1 - sum by (destination) (rate(messages_received_total[1m])) / sum by (destination) (rate(messages_sent_total[1m]))'"
+      what: "10% of packets are dropped"
 
 expect:
-  # A retransmission and its acknowledgement get through four times in five, so in a thousand
-  # seconds about one stream is silent for the five of rafthttp's ConnReadTimeout (Linux 6.18 on
-  # such a path: 0.5 to 0.9). It is dialled anew, and the writes that a follower had forwarded on
-  # it are gone, as raft's proposals may be: the worst of 200 seeds answered 96.8 %, a third of
-  # them every write.
+  # A retransmission and its acknowledgment both arrive about 80% of the time. About once per 1,000
+  # s, a stream therefore stalls for rafthttp's 5 s ConnReadTimeout (Linux 6.18 on such a path: 0.5
+  # to 0.9 times). The stream reconnects and drops the proposals forwarded on it, as Raft allows.
+  # Over 200 seeds, the lowest write availability was 96.8%, and a third reached 100%.
   - measure: write-availability
     comparator: at-least
     value: 95%
-    comment: retries succeed, but for what is in a stream that breaks
+    comment: retries succeed, except for proposals on a stream that disconnects
   - measure: retransmissions
     comparator: at-least
     value: 100

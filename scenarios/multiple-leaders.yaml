@@ -1,11 +1,10 @@
 name: multiple-leaders
-teaches: "a leader that was cut off goes on leading: kill -TERM ends the one with the lower term, one leader remains, nothing is lost"
+teaches: "stopping the stale leader (the one with the lower term) leaves one leader and loses no data"
 description: >
-  The playbook's multiple leaders. The members do not check whether their leader still reaches a
-  majority (check-quorum is off), so that a leader that is cut off leads on in
-  its old term while the others elect another. It commits nothing, but it takes writes that nobody
-  will ever see, and whoever asks it waits. The operators compare terms, send SIGTERM to the one that
-  lives in the lower one, and see that one leader remains; the cut ends only after that.
+  A partitioned etcd leader stays in its role while another is elected. Check-quorum is off, so the
+  stale leader accepts writes that it cannot commit, and its clients time out. Operators compare
+  terms, send SIGTERM to the leader with the lower term, and verify that one leader remains before
+  the network heals.
 start: 2026-11-01T03:00:00Z
 duration: 3m
 
@@ -36,7 +35,7 @@ timeline:
   - id: step-down
     at: 60s
     fault: chaos raft step-down --nodes etcd-0
-    comment: the lower term
+    comment: the leader with the lower term
 
 expect:
   - measure: leaders
@@ -52,11 +51,11 @@ expect:
     value: 1
     start: 70s
     continuous: true
-    comment: a single leader remains, while the cut is still there
+    comment: one leader remains, even before the network heals
   - measure: minority-writes-succeeded
     comparator: equal
     value: 0
-    comment: the false leader committed nothing
+    comment: the stale leader committed nothing
   - { measure: write-availability, comparator: at-least, value: 99%, start: 125s, end: 150s }
   - { invariant: one-leader-per-term }
   - { invariant: linearizability }

@@ -1,8 +1,8 @@
 name: network-delay-injection
-teaches: "one node sends 500 ms late: graceful degradation, no cascade"
+teaches: "500 ms of outbound latency on one node degrades service without cascading timeouts"
 description: >
-  The second experiment of the time checklist. One node sends everything half a second late. That
-  is half an election timeout: requests take longer, nothing times out in turn.
+  One etcd member has 500 ms of outbound latency. That is half the election timeout: requests slow
+  down, but timeouts do not cascade.
 start: 2026-11-01T09:00:00Z
 duration: 3m
 
@@ -28,21 +28,21 @@ timeline:
 
 drill:
   hints:
-    - where: "compare the members' round trips: promql 'rate(etcd_network_peer_round_trip_time_seconds_sum[1m])'"
-      what: "all that one member sends comes half a second late"
+    - where: "compare peer round-trip times: promql 'rate(etcd_network_peer_round_trip_time_seconds_sum[1m])'"
+      what: "one member has 500 ms of outbound latency"
 
 expect:
   - measure: write-availability
     comparator: at-least
     value: 99%
     comment: graceful degradation
-  - { measure: write-p99, comparator: at-least, value: 400ms, comment: and degradation it is }
+  - { measure: write-p99, comparator: at-least, value: 400ms, comment: the added latency reaches clients }
   - measure: write-p99
     comparator: at-most
     value: 4s
   - measure: leader-changes
     comparator: equal
     value: 0
-    comment: no cascade of timeouts
+    comment: no cascading timeouts
   - invariant: linearizability
   - invariant: acknowledged-writes

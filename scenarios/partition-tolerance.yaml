@@ -1,8 +1,8 @@
 name: partition-tolerance
-teaches: "chaos menu 1: two of five nodes are cut off for a minute: the minority goes read-only"
+teaches: "when two of five members are partitioned, the minority becomes read-only"
 description: >
-  The first line of the chaos menu. Two of five nodes are cut off for a minute: what is left of the
-  cluster goes on, the two answer stale reads and nothing else.
+  Two of five etcd members are partitioned for a minute. The majority stays available; the minority
+  serves only serializable (possibly stale) reads.
 start: 2026-11-01T09:00:00Z
 duration: 150s
 
@@ -28,22 +28,22 @@ timeline:
 
 drill:
   hints:
-    - where: "ask every member who leads: etcdctl endpoint status --cluster -w table"
-      what: "some members lack a leader, because they are cut off"
+    - where: "check the leader of each member: etcdctl endpoint status --cluster -w table"
+      what: "some members have no leader because they are partitioned"
 
 expect:
   - measure: minority-writes-succeeded
     comparator: equal
     value: 0
-    comment: the minority does not write
+    comment: the minority accepts no writes
   - measure: minority-read-availability
     comparator: at-least
     value: 99%
-    comment: it goes on answering serializable reads
+    comment: the minority still serves serializable reads
   - measure: write-availability-majority
     comparator: at-least
     value: 85%
-    comment: an election at the cut and one at the heal cost seconds, no more
+    comment: elections at the start and end of the partition take only seconds
   - measure: recovery-time
     comparator: at-most
     value: 30s
@@ -54,6 +54,6 @@ expect:
     value: 5
     start: 20s
     continuous: true
-    comment: monitoring has its own network, so that up tells nobody of the partition
+    comment: monitoring uses a separate network, so the up metric does not show the partition
   - invariant: linearizability
   - invariant: acknowledged-writes

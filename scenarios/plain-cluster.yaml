@@ -1,8 +1,8 @@
 name: plain-cluster
-teaches: "five members, one kind of clients, and nothing goes wrong: where a search for faults begins"
+teaches: "a healthy five-member cluster is the starting point for a fault search"
 description: >
-  A plain cluster and a light load. Nothing goes wrong by itself; `./skew search` puts faults into it
-  and looks which of them break what is expected here.
+  A healthy five-member etcd cluster under light load. Use it as a starting point for `skew search`,
+  which injects faults to find those that violate the expectations.
 duration: 150s
 
 topology:
@@ -22,4 +22,4 @@ expect:
   - measure: longest-outage
     comparator: at-most
     value: 30s
-    comment: a new leader is there long before
+    comment: an election takes much less time

@@ -1,10 +1,9 @@
 name: quiet-week
-teaches: "a week in which nothing goes wrong: whatever raises an alarm here raises a false one"
+teaches: "any alert that fires during a week without faults is a false positive"
 description: >
-  A calm week of everything at once: consensus, a quorum store, read replicas, services, clocks that
-  drift as clocks do and are disciplined by NTP, links that now and then lose a packet. Load is low
-  so that a week is lived through in seconds. Nothing is broken, nothing may be found broken, and
-  every criterion of success is met: a rule that fires here would have woken somebody for nothing.
+  A week without faults, for measuring false positives. It runs etcd, a quorum store, read replicas
+  and services under a light load, so that the run is fast. All invariants hold and all success
+  criteria are met. Any alert that fires is a false positive.
 start: 2026-11-02T00:00:00Z
 duration: 7d
 
@@ -17,7 +16,7 @@ topology:
     - { role: service, service: database }
     - { role: client }
 
-# Members far apart are set like this (etcd's tuning guide): a week has fewer heartbeats then.
+# Timeouts for distant members (see etcd's tuning guide) reduce the heartbeats to simulate.
 consensus: { tick: 5s, heartbeat: 5s, election: 50s }
 
 store:
@@ -36,7 +35,7 @@ services:
 workloads:
   - name: config
     target: consensus
-    start: 2m # with such timeouts the first election takes its time
+    start: 2m # the long timeouts delay the first election
     open: { rate: 0.01/s }
     keys: { count: 20 }
     mix: { linearizable: 50, write: 50 }

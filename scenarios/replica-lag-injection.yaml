@@ -1,9 +1,9 @@
 name: replica-lag-injection
-teaches: "chaos menu 5: two of three read replicas fall ten seconds behind: read-your-writes failures spike, and the replicas say how late they are"
+teaches: "ten seconds of lag on two of three replicas violates read-your-writes and shows in the reported lag"
 description: >
-  The fifth line of the chaos menu. Two of three read replicas fall ten seconds behind their
-  primary. Sessions write to the primary and read from the replica next to them: what they have just
-  written is not there. The replicas themselves report the lag, as SOURCE_DELAY does.
+  Two of three read replicas lag by ten seconds. Sessions write to the primary and read from the
+  nearest replica, which violates read-your-writes. The replicas report the lag, as with
+  SOURCE_DELAY.
 start: 2026-11-01T09:00:00Z
 duration: 150s
 
@@ -36,15 +36,15 @@ timeline:
 
 drill:
   hints:
-    - where: "ask each replica how far behind it is: promql mysql_slave_status_seconds_behind_master"
-      what: "some replicas apply what they get ten seconds late"
+    - where: "check the lag of each replica: promql mysql_slave_status_seconds_behind_master"
+      what: "some replicas apply transactions ten seconds late"
 
 expect:
   - measure: stale-read-share
     comparator: at-most
     value: 1%
     end: 30s
-    comment: a write takes a link's time to a replica, and a session rarely reads sooner
+    comment: sessions rarely read before their write has replicated
   - measure: stale-read-share
     comparator: at-least
     value: 3%
@@ -61,16 +61,16 @@ expect:
     value: 9s
     start: 30s
     end: 100s
-    comment: a delayed replica says so
+    comment: delayed replicas report their lag
   - measure: replica-lag-max
     comparator: at-most
     value: 1s
     start: 105s
-    comment: all catch up once the throttle is gone
+    comment: all replicas catch up after the throttle is cleared
   - measure: diverged-replicas
     comparator: equal
     value: 0
-    comment: late is not different
+    comment: lag does not cause divergence
   - invariant: read-your-writes
     verdict: violated
   - invariant: acknowledged-writes

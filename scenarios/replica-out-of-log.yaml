@@ -1,10 +1,10 @@
 name: replica-out-of-log
-teaches: "after GitLab 2017: a replica stands still for longer than the primary keeps its log: error 1236, and a rebuild brings it back"
+teaches: "a replica stopped for longer than the log retention fails with error 1236 and must be rebuilt (based on GitLab 2017)"
 description: >
-  After GitLab, 31 January 2017, in MySQL's terms: a replica stands still for longer than the primary
-  keeps its log. When its receiver starts again, the file that it asks for is gone: error 1236, and
-  nothing but a fresh copy brings it back. While it was down it showed NULL; a dashboard that takes
-  NULL for zero sees a healthy replica.
+  A MySQL replica is stopped for longer than the binary log retention. Based on the GitLab incident
+  of 31 January 2017. When the receiver restarts, the file it needs has been purged (error 1236),
+  and the replica must be rebuilt. Its reported lag is NULL while it is stopped, so a dashboard that
+  treats NULL as zero shows it as healthy.
 start: 2017-01-31T18:00:00Z
 duration: 150s
 
@@ -37,7 +37,7 @@ timeline:
     fault: chaos replication stop --thread both --nodes mysql-2
   - at: 80s
     fault: chaos replication start --thread both --nodes mysql-2
-    comment: the log that it needs is gone
+    comment: the required binary log has been purged
   - at: 110s
     fault: chaos replication rebuild --nodes mysql-2
 
@@ -55,7 +55,7 @@ expect:
     comparator: at-most
     value: 1s
     end: 110s
-    comment: what was reported never said so
+    comment: the reported lag hides the actual lag
   - measure: replicas-broken
     comparator: equal
     value: 1

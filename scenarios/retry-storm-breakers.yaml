@@ -1,8 +1,8 @@
 name: retry-storm-breakers
-teaches: "a retry storm; circuit breakers are let decide: the storm ends"
+teaches: "enabling circuit breakers ends a retry storm"
 description: >
-  The retry storm of retry-storm.yaml. Circuit breakers are let decide twenty seconds after the
-  trigger is gone; nothing else is done, and the storm ends.
+  Circuit breakers end a retry storm. They are enabled twenty seconds after the trigger of
+  retry-storm clears. No other action is needed.
 duration: 110s
 
 topology:
@@ -20,7 +20,7 @@ services:
   graph:
     - { name: api-gw }
     - { name: svc-order }
-    # Five places of 25 ms are 200 requests a second; 40 are asked for.
+    # Five workers at 25 ms each serve 200 requests per second; the offered load is 40.
     - name: database
       concurrency: 5
       queue: 500
@@ -35,7 +35,7 @@ workloads:
     target: services
     open: { rate: 40/s, sessions: 200 }
     mix: { read: 50, write: 50 }
-    # A user waits eleven seconds, and tries twice more.
+    # Users time out after 11 seconds and retry twice.
     requests: { timeout: 11s, retries: 2, backoff: 500ms, critical: 20% }
 
 timeline:
@@ -50,19 +50,19 @@ expect:
     comparator: at-least
     value: 99%
     end: 20s
-    comment: the database has five times the capacity that is asked of it
+    comment: the database runs at 20% of capacity
   - { measure: retry-amplification, comparator: at-most, value: 1.01, end: 20s }
   - measure: request-success
     comparator: at-most
     value: 5%
     start: 45s
     end: 55s
-    comment: the trigger is gone and the storm stays
+    comment: the storm continues after the trigger clears
   - { measure: breaker-open-time, comparator: more-than, value: 1s }
   - measure: request-success
     comparator: at-least
     value: 99%
     start: 90s
-    comment: it has ended and stays so
+    comment: the storm has ended and does not recur
   - { measure: retry-amplification, comparator: at-most, value: 1.1, start: 90s }
   - { measure: storm-time, comparator: at-most, value: 55s }

@@ -1,10 +1,10 @@
 name: retry-storm
-teaches: "the database is slow for 15 s and three layers retry: it stays broken when the database is well again"
+teaches: "retries at three layers turn a 15 s database slowdown into a lasting outage"
 description: >
-  The database is slow for fifteen seconds, and that is all. Requests time out, each of two layers
-  tries three times and so does the user, and the database works for callers who have given up. When
-  it is fast again it is asked for 27 times the load, and nearly all that it does is for nobody: a
-  metastable failure (Bronson et al., HotOS 2021), in which the trigger is gone and the storm stays.
+  A 15-second database slowdown triggers a self-sustaining retry storm. Users and two service layers
+  each make three attempts. After the slowdown, the database receives up to 27 times its normal
+  load, almost all of it from callers that have already timed out. This is a metastable failure
+  (Bronson et al., HotOS 2021): the overload outlasts its trigger.
 duration: 110s
 
 topology:
@@ -22,7 +22,7 @@ services:
   graph:
     - { name: api-gw }
     - { name: svc-order }
-    # Five places of 25 ms are 200 requests a second; 40 are asked for.
+    # Five workers at 25 ms each serve 200 requests per second; the offered load is 40.
     - name: database
       concurrency: 5
       queue: 500
@@ -37,7 +37,7 @@ workloads:
     target: services
     open: { rate: 40/s, sessions: 200 }
     mix: { read: 50, write: 50 }
-    # A user waits eleven seconds, and tries twice more.
+    # Users time out after 11 seconds and retry twice.
     requests: { timeout: 11s, retries: 2, backoff: 500ms, critical: 20% }
 
 timeline:
@@ -50,20 +50,20 @@ expect:
     comparator: at-least
     value: 99%
     end: 20s
-    comment: the database has five times the capacity that is asked of it
+    comment: the database runs at 20% of capacity
   - { measure: retry-amplification, comparator: at-most, value: 1.01, end: 20s }
   - measure: request-success
     comparator: at-most
     value: 5%
     start: 80s
-    comment: the trigger has been gone for 45 seconds, and nothing is better
+    comment: no recovery 45 seconds after the trigger cleared
   - measure: retry-amplification
     comparator: at-least
     value: 9
     start: 80s
-    comment: three attempts of each of two layers, and more where the user tries again
+    comment: three attempts at each of two layers, plus user retries
   - { measure: wasted-work, comparator: at-least, value: 90%, start: 80s }
   - { measure: goodput, comparator: at-most, value: 2/s, start: 80s }
   - { measure: storm-time, comparator: more-than, value: 60s }
-  - { alert: RetryStorm, start: 20s, comment: before anybody looks at the database }
+  - { alert: RetryStorm, start: 20s, comment: the alert detects the storm }
   - { measure: duplicate-effects, comparator: at-least, value: 100, comment: without idempotency keys }

@@ -1,10 +1,10 @@
 name: rolling-deploy
-teaches: a canary and a rolling restart that nobody notices; a deploy stops at a node that is down, and goes back
+teaches: "a canary and rolling restart do not affect users; a deploy halts when a node is down and is rolled back"
 description: >
-  Six stores get a new release while clients read and write: one canary, then one node after the
-  other, each only when all are up. Two of three replicas answer at any moment, and who had asked
-  the node that goes down asks another one, so nobody notices. A second release meets a node that
-  is down; the deploy stops there, and a rollback ends the mix.
+  A rolling deploy succeeds; a second one halts and is rolled back. Six store nodes are upgraded
+  under load: first a canary, then one node at a time while all are up. Two of three replicas stay
+  available and clients retry on another node, so users are unaffected. The second deploy halts at
+  its health gate because a node is down.
 start: 2026-11-01T09:00:00Z
 duration: 6m
 
@@ -23,7 +23,7 @@ workloads:
     open: { rate: 60/s, sessions: 12 }
     keys: { keyspace: carts, count: 60 }
     mix: { quorum: 60, write: 40 }
-    requests: { retries: 1, backoff: 50ms } # elsewhere, as drivers do when a coordinator goes down
+    requests: { retries: 1, backoff: 50ms } # retry on another coordinator, as drivers do
     stop: 350s
 
 timeline:
@@ -34,7 +34,7 @@ timeline:
   - at: [165s, 175s]
     for: 40s
     fault: chaos node crash --nodes store-5
-    comment: the last in the deploy's order; one that is being deployed would be waited for
+    comment: last in the deploy order; the deploy would wait for a node that it is restarting
   - at: 260s
     fault: chaos deploy --rollback --pace 5s
 
@@ -53,7 +53,7 @@ expect:
     comparator: at-least
     value: 99.9%
     end: 140s
-    comment: W of 2 needs two of three replicas
+    comment: a write quorum needs two of three replicas
   - event: fault-refused
     comparator: equal
     value: 1
@@ -67,7 +67,7 @@ expect:
     comparator: equal
     value: 1
     start: 300s
-    comment: the rollback
+    comment: the rollback is complete
   - measure: divergent-keys
     comparator: equal
     value: 0

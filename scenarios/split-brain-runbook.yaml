@@ -1,14 +1,13 @@
 name: split-brain-runbook
-teaches: "the split-brain runbook: two clusters acknowledge writes; freeze, promote the majority, replay the minority's WAL, rejoin, resume: nothing acknowledged is lost"
+teaches: "split-brain recovery without data loss: freeze writes, promote the majority, replay the minority's WAL, rejoin, resume"
 description: >
-  A cable breaks, and somebody on the far coast takes the two members there for all that is left:
-  etcd refuses, --force does not. Two clusters now lead and acknowledge writes, after the cable is
-  mended too, for each ignores the other. The runbook: freeze all writes, find out who has a quorum,
-  promote that side (the other is stopped), ask again for what the other side's WAL holds and the
-  log contradicts, take its members in with the leader's data, resume. Each coast has keys of its
-  own, so that no write of the minority meets one of the majority and all of them come back.
-  Travellers ask both coasts about the same keys: they come when writes are frozen, and so find one
-  truth.
+  Operators recover from etcd split brain without losing writes. During a partition, an operator
+  force-promotes the two members in us-east. Two clusters now acknowledge writes, and they ignore
+  each other even after the network heals. Operators freeze writes, identify and promote the
+  majority (which stops the other side), replay the minority's diverged WAL entries, rejoin its
+  members with the leader's data, and resume writes. Each region has its own keys, so all minority
+  writes replay without conflict. The travellers workload uses both regions; it starts during the
+  freeze and so sees consistent data.
 start: 2026-11-01T09:00:00Z
 duration: 4m
 
@@ -33,7 +32,7 @@ workloads:
     mix: { linearizable: 40, write: 60 }
     route: nearest-region
     stop: 200s
-  # The far coast opens while it is cut off: nothing of it is under way when the cable breaks.
+  # Starts during the partition, so none of its requests is in flight when the link fails.
   - name: east
     target: consensus
     region: us-east
@@ -43,7 +42,7 @@ workloads:
     route: nearest-region
     start: 40s
     stop: 105s
-  # Each request goes to another member, of either coast: without the freeze, to either cluster.
+  # Requests rotate over all members. Without the freeze, they would write to both clusters.
   - name: travellers
     target: consensus
     open: { rate: 20/s, sessions: 12 }
@@ -51,7 +50,7 @@ workloads:
     mix: { linearizable: 40, write: 60 }
     start: 110s
     stop: 200s
-  # Reads what the far coast wrote, once all is over.
+  # Reads the keys written in us-east after recovery.
   - name: audit
     target: consensus
     region: us-east
@@ -90,11 +89,11 @@ timeline:
     fault: chaos writes resume --of consensus
 
 expect:
-  - { measure: fork-length, comparator: at-least, value: 100, comment: each side wrote on }
+  - { measure: fork-length, comparator: at-least, value: 100, comment: both sides kept writing }
   - event: fault-refused
     comparator: equal
     value: 1
-    comment: etcd does not take two of five for a cluster
+    comment: two of five members are not a quorum
   - invariant: committed-agreement
     verdict: violated
     comment: two clusters have each committed entries at the same indexes
@@ -106,13 +105,13 @@ expect:
     comparator: at-least
     value: 100
     end: 90s
-    comment: the far coast is told that its writes are safe
+    comment: the minority acknowledges writes
   - measure: leaders-at-once
     comparator: equal
     value: 2
     start: 95s
     end: 110s
-    comment: mending the cable mends nothing
+    comment: split brain persists after the network heals
   - measure: writes-frozen
     comparator: at-least
     value: 100
@@ -136,10 +135,10 @@ expect:
     comparator: equal
     value: 5
   - invariant: linearizability
-    comment: no traveller was let write to one cluster and read from the other
+    comment: the freeze kept clients from writing to one cluster and reading from the other
   - invariant: acknowledged-writes
-    comment: what the far coast was told to be safe has come back
-  # What two clusters of the same members do to the rest of Raft's promises differs from seed to seed.
+    comment: the minority's acknowledged writes were replayed
+  # With two clusters, the remaining Raft invariants depend on the seed.
   - { invariant: leader-completeness, verdict: open }
   - { invariant: one-leader-per-term, verdict: open }
   - { invariant: log-matching, verdict: open }

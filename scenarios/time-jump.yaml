@@ -1,8 +1,8 @@
 name: time-jump
-teaches: "clocks jump five minutes ahead and back: logical clocks keep their order"
+teaches: "logical clocks preserve order when wall clocks jump five minutes ahead and back"
 description: >
-  The fifth experiment of the time checklist. A fifth of the clocks jump five minutes ahead and are
-  set right a second later, so that their time goes back. Logical clocks must not.
+  20% of the clocks jump five minutes ahead and back a second later. Wall time moves backward;
+  logical clocks must not.
 start: 2026-11-01T09:00:00Z
 duration: 3m
 
@@ -39,12 +39,12 @@ timeline:
 
 drill:
   hints:
-    - where: "see what operators' tools did to the clocks: SELECT time, message, fields FROM events WHERE component = 'audit'"
-      what: "some clocks went five minutes ahead and back"
+    - where: "check the audit log for clock changes: SELECT time, message, fields FROM events WHERE component = 'audit'"
+      what: "some clocks jumped five minutes ahead and back"
 
 expect:
   - event: clock-stepped
-    comment: the logs tell of it
+    comment: the clock step is logged
   - measure: logical-clock-regressions
     comparator: equal
     value: 0
@@ -59,4 +59,4 @@ expect:
     comparator: at-most
     value: 1s
     start: 120s
-    comment: the clocks are right again
+    comment: the clocks are synchronized again

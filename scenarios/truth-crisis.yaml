@@ -1,13 +1,13 @@
 name: truth-crisis
-teaches: "40 % of the nodes cut off, 20 % five minutes ahead, two versions, one liar, all at once: nothing is lost, the minority does not write, well again within 5 minutes"
+teaches: "under a 40% partition, clock skew, version skew and a Byzantine node, no data is lost, the minority accepts no writes, and recovery takes at most 5 minutes"
 description: >
-  The big drill, four faults at once. Half of the stores are restarted with a release that makes its
-  hash trees in another way; a partition cuts 40 % of all nodes off; 20 % of them live five minutes
-  in the future; and one store gives a tenth of its peers' reads another value, or an old one as
-  new. The majority must go on, the minority must not write. Beacons bring the release to everybody
-  whom they reach, a majority of the stores puts the liar into quarantine once enough of them can
-  talk to each other, time daemons set the clocks back when five minutes have proved them wrong, and
-  all must be well again within five minutes after the network has healed.
+  A partition, clock skew, version skew and a Byzantine node at once. Half of the store nodes
+  restart with a release that hashes rows differently, 40% of all nodes are partitioned, 20% of the
+  clocks jump five minutes ahead, and one store node answers 10% of peer reads with corrupted or
+  stale values. The majority must stay available, and the minority must not accept writes. Version
+  beacons spread the release, a majority of store nodes quarantines the Byzantine node once they can
+  communicate, and NTP steps the clocks back after five minutes. The cluster must recover within
+  five minutes after the network heals.
 start: 2026-11-01T09:00:00Z
 duration: 8m
 
@@ -55,7 +55,7 @@ workloads:
     mix: { quorum: 60, write: 40 }
     requests: { retries: 1, backoff: 50ms }
     stop: 7m
-  # Reads every cart once all is over, and merges what it still finds side by side.
+  # Reads the carts after the faults end and merges remaining siblings.
   - name: audit
     target: store
     open: { rate: 40/s, sessions: 6 }
@@ -82,17 +82,17 @@ timeline:
 drill:
   hints:
     - fault: partition
-      where: "ask every member who leads: etcdctl endpoint status --cluster -w table"
-      what: "some members lack a leader, because the network is cut in two"
+      where: "check the leader of each member: etcdctl endpoint status --cluster -w table"
+      what: "some members have no leader because the network is partitioned"
     - fault: versions
-      where: "count what runs: SELECT DISTINCT node_id, app_version FROM node_heartbeats"
-      what: "half of the stores run another release"
+      where: "list the running versions: SELECT DISTINCT node_id, app_version FROM node_heartbeats"
+      what: "half of the store nodes run a different release"
     - fault: liar
-      where: "ask the stores whom they no longer trust: promql quarantined_node"
-      what: "one store answers what no other one holds"
+      where: "check for quarantined store nodes: promql quarantined_node"
+      what: "one store node returns values that no other replica has"
     - fault: skew
-      where: "compare the clocks: promql 'abs(node_ntp_offset_seconds) > 0.1'"
-      what: "some clocks live five minutes in the future"
+      where: "compare clock offsets: promql 'abs(node_ntp_offset_seconds) > 0.1'"
+      what: "some clocks are five minutes ahead"
 
 expect:
   - invariant: linearizability
@@ -102,7 +102,7 @@ expect:
     workload: carts
   - invariant: phantom-writes
     workload: carts
-    comment: not even a lie about a write that no other answer holds is believed
+    comment: no corrupted value is returned, even for a write that only one replica has
   - measure: minority-writes-succeeded
     comparator: equal
     value: 0
@@ -110,14 +110,14 @@ expect:
     comparator: at-least
     value: 95%
     workload: config
-    comment: degradation and not failure
+    comment: the majority degrades but stays available
   - alert: MemberWithoutLeader
-    comment: the partition is noticed
+    comment: the partition is detected
   - alert: ClockSkewHigh
   - measure: clock-skew
     comparator: at-most
     value: 1s
-    comment: the clocks are right again at the end
+    comment: the clocks are synchronized at the end
   - alert: ByzantineNode
   - measure: versions
     comparator: at-least
@@ -129,7 +129,7 @@ expect:
   - measure: conflicts-resolved
     comparator: at-least
     value: 99%
-    comment: conflicts go away without anybody's help
+    comment: conflicts resolve without operator action
   - measure: leaders
     comparator: equal
     value: 1
@@ -137,7 +137,7 @@ expect:
   - measure: versions
     comparator: equal
     value: 1
-    comment: beacons have brought the release to all
+    comment: version beacons have upgraded every store node
   - measure: quarantined-nodes
     comparator: equal
     value: 1

@@ -1,9 +1,9 @@
 name: unfinished-deploy
-teaches: "a rollout that somebody forgot: nothing fails, and half an hour later an alert tells that two versions are left"
+teaches: "a stalled rollout causes no errors; an alert reports the version skew after 30 minutes"
 description: >
-  One of four stores gets a new release, and nobody goes on. The two releases understand each other, so
-  that users notice nothing: only who counts versions does. The alert VersionSkew waits for half an hour,
-  in which every rollout should end, and its remedy is to finish it.
+  A stalled rollout leaves two versions running until an alert fires. One of four store nodes is
+  upgraded. The releases are compatible, so users are unaffected. VersionSkew fires after 30
+  minutes, and an operator completes the rollout.
 duration: 45m
 
 topology:
@@ -33,9 +33,9 @@ timeline:
     fault: chaos deploy --version v2.2.0
 
 expect:
-  - { measure: write-availability, comparator: at-least, value: 99.9%, comment: users notice nothing }
+  - { measure: write-availability, comparator: at-least, value: 99.9%, comment: users are unaffected }
   - { measure: versions, comparator: equal, value: 2, start: 5m, end: 39m }
-  - { alert: VersionSkew, comparator: equal, value: 0, end: 31m, comment: every rollout takes a while }
+  - { alert: VersionSkew, comparator: equal, value: 0, end: 31m, comment: allows for a normal rollout }
   - { alert: VersionSkew, start: 31m, end: 40m }
   - { measure: versions, comparator: equal, value: 1 }
   - { invariant: acknowledged-writes }

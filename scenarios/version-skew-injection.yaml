@@ -1,11 +1,11 @@
 name: version-skew-injection
-teaches: "half the stores hash and encode rows in their own way: trees differ though data do not, old nodes cannot read new rows, until beacons have brought the release to all"
+teaches: "mixed releases cause hash mismatches and decode failures until version beacons upgrade every store node"
 description: >
-  Six stores run v2.1.0; three of them are restarted with v2.2.0 at once. The new release makes its
-  hash trees with another function: between old and new no state hash agrees, and anti-entropy sends
-  rows that are there already, again and again. And it encodes rows in a way that old nodes cannot
-  read: these drop them, and their time-outs fail a few requests. Beacons tell the old nodes of the
-  release; each adopts it within a minute of hearing of it, and the noise is over.
+  Half of the store nodes run an incompatible release until all upgrade. Three of six nodes move
+  from v2.1.0 to v2.2.0, which hashes and encodes rows differently. State hashes disagree, so
+  anti-entropy keeps resending identical rows. Old nodes drop rows that they cannot decode, and some
+  requests time out. Version beacons announce the release, and each old node adopts it within a
+  minute.
 start: 2026-11-01T09:00:00Z
 duration: 4m
 
@@ -36,8 +36,8 @@ timeline:
 
 drill:
   hints:
-    - where: "count what runs: SELECT DISTINCT node_id, app_version FROM node_heartbeats"
-      what: "half of the stores run another release"
+    - where: "list the running versions: SELECT DISTINCT node_id, app_version FROM node_heartbeats"
+      what: "half of the store nodes run a different release"
 
 expect:
   - measure: versions
@@ -46,11 +46,11 @@ expect:
     edge: any
     start: 31s
     end: 40s
-    comment: the mix
+    comment: both versions are running
   - measure: version-convergence-time
     comparator: at-most
     value: 70s
-    comment: everybody has heard within rounds of a second, log2 6 and a few, and restarts within 60 s
+    comment: beacons reach all nodes in a few 1 s rounds, and each restarts within 60 s
   - measure: versions
     comparator: equal
     value: 1
@@ -61,12 +61,12 @@ expect:
     value: 10
     start: 30s
     end: 115s
-    comment: anti-entropy between old and new finds every row to differ
+    comment: anti-entropy between versions sees every row as different
   - measure: hash-mismatches
     comparator: equal
     value: 0
     start: 170s
-    comment: no write under way, and one hash function
+    comment: no writes in flight, and all nodes use the same hash function
   - measure: decode-failures
     comparator: equal
     value: 0

@@ -1,11 +1,10 @@
 name: write-quorum-failures
-teaches: "links grow slow and coordinators give writes up just before their quorum answers: a longer timeout turns failures into waiting"
+teaches: "when quorums respond just after the timeout, a longer timeout trades failures for latency"
 description: >
-  An alert of the truth-health page: more than one percent of the writes find no quorum, and the
-  remedy beside it is a longer timeout. The links between stores become so slow that a quorum often
-  answers just after the coordinator has given the write up. What it gave up may be there or not.
-  The operators let coordinators wait three times longer, and clients with them, for a client that
-  gives up first sees no difference. The links stay slow.
+  Network latency causes write quorum timeouts. Quorums often respond just after the coordinator
+  times out, leaving the outcome of the write unknown. More than 1% of writes fail, and
+  WriteQuorumFailures fires. Operators triple the coordinator timeout, and the client timeout too,
+  since clients would otherwise time out first. The links stay slow.
 duration: 2m
 
 topology:
@@ -32,7 +31,7 @@ timeline:
   - id: slow-links
     at: 20s
     fault: chaos network delay --nodes role:store --peers role:store --latency 45ms --jitter 10ms --distribution normal
-    comment: and they stay slow
+    comment: the latency is never cleared
   - id: coordinators
     at: 60s
     fault: chaos store timeout --factor 3
@@ -47,12 +46,12 @@ expect:
     value: 99%
     start: 25s
     end: 60s
-    comment: the page's threshold for waking somebody
+    comment: the paging threshold
   - measure: write-availability
     comparator: at-least
     value: 99.5%
     start: 65s
     end: 110s
-    comment: the page's threshold for a warning
-  - { alert: WriteQuorumFailures, start: 20s, comment: the alert that the remedy belongs to }
+    comment: the warning threshold
+  - { alert: WriteQuorumFailures, start: 20s, comment: the alert detects the quorum failures }
   - { invariant: acknowledged-writes }

@@ -1,9 +1,8 @@
 name: loss-none
-teaches: "no acknowledged write is lost: the checker finds none"
+teaches: "the checker reports no data loss when there is none"
 description: >
-  Calibrates the checker, as a weight of known mass a balance. The same writes to the same keys as
-  in the other files here, with every clock right: of 1,000 acknowledged writes none is lost, and a
-  checker that finds one has found a false one.
+  Checker calibration: none of 1,000 acknowledged writes is lost. The workload matches the other
+  calibration scenarios, but all clocks are correct. Any reported loss is a false positive.
 duration: 63s
 
 topology:
@@ -16,8 +15,8 @@ store:
     - { name: profiles, versioning: last-write-wins }
 
 workloads:
-  # One session, one write every so often, and nothing left to chance but where in its first beat
-  # it begins: so many beats are so many writes.
+  # Each workload is one paced session. Only its initial offset is random, so the number of writes
+  # is exact.
   - name: first
     target: store
     route: store-0

@@ -1,10 +1,9 @@
 name: loss-one-in-ten-thousand
-teaches: "exactly one of 10,000 acknowledged writes is lost: 0.01 %"
+teaches: "the checker detects exactly 1 lost write in 10,000 (0.01%)"
 description: >
-  Calibrates the checker, as a weight of known mass a balance. A node an hour ahead acknowledges one
-  write; whatever a node with a right clock acknowledges for the same key after that is hidden by
-  it, each of them. There is one such write, of 10,000 in all: 0.01 %, where silver ends and bronze
-  begins.
+  Checker calibration: 1 of 10,000 acknowledged writes is lost. A node whose clock is an hour ahead
+  acknowledges a write, which shadows one later write to the same key. The loss is 0.01%, the
+  boundary between silver and bronze.
 duration: 243s
 
 topology:
@@ -17,8 +16,8 @@ store:
     - { name: profiles, versioning: last-write-wins }
 
 workloads:
-  # One session, one write every so often, and nothing left to chance but where in its first beat
-  # it begins: so many beats are so many writes.
+  # Each workload is one paced session. Only its initial offset is random, so the number of writes
+  # is exact.
   - name: first
     target: store
     route: store-0

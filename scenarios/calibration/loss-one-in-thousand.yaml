@@ -1,9 +1,9 @@
 name: loss-one-in-thousand
-teaches: "exactly ten of 10,000 acknowledged writes are lost: 0.1 %"
+teaches: "the checker detects exactly 10 lost writes in 10,000 (0.1%)"
 description: >
-  Calibrates the checker, as a weight of known mass a balance. A node an hour ahead acknowledges one
-  write; whatever a node with a right clock acknowledges for the same key after that is hidden by
-  it, each of them. There are ten such writes, of 10,000 in all: 0.1 %, where bronze ends.
+  Checker calibration: 10 of 10,000 acknowledged writes are lost. A node whose clock is an hour
+  ahead acknowledges a write, which shadows ten later writes to the same key. The loss is 0.1%, the
+  limit for bronze.
 duration: 243s
 
 topology:
@@ -16,8 +16,8 @@ store:
     - { name: profiles, versioning: last-write-wins }
 
 workloads:
-  # One session, one write every so often, and nothing left to chance but where in its first beat
-  # it begins: so many beats are so many writes.
+  # Each workload is one paced session. Only its initial offset is random, so the number of writes
+  # is exact.
   - name: first
     target: store
     route: store-0

@@ -1,9 +1,8 @@
 name: loss-one
-teaches: "exactly one of 1,000 acknowledged writes is lost"
+teaches: "the checker detects exactly 1 lost write in 1,000"
 description: >
-  Calibrates the checker, as a weight of known mass a balance. A node an hour ahead acknowledges one
-  write; whatever a node with a right clock acknowledges for the same key after that is hidden by
-  it, each of them. There is one such write, of 1,000 in all.
+  Checker calibration: 1 of 1,000 acknowledged writes is lost. A node whose clock is an hour ahead
+  acknowledges a write, which shadows one later write to the same key.
 duration: 63s
 
 topology:
@@ -16,8 +15,8 @@ store:
     - { name: profiles, versioning: last-write-wins }
 
 workloads:
-  # One session, one write every so often, and nothing left to chance but where in its first beat
-  # it begins: so many beats are so many writes.
+  # Each workload is one paced session. Only its initial offset is random, so the number of writes
+  # is exact.
   - name: first
     target: store
     route: store-0

@@ -3,7 +3,7 @@ principal: simple implementation
 scenario: carts.yaml
 change:
   store.keyspaces[0].versioning: last-write-wins
-  store.keyspaces[0].merge: manual # nothing stands side by side any more
+  store.keyspaces[0].merge: manual # there are no siblings to merge
 every: 7d
 since: 2026-11-01
 after: 90d

@@ -1,10 +1,9 @@
 name: carts
-teaches: "both sides of a partition fill carts: vector clocks and a union keep what both held, the last write would win alone"
+teaches: "vector clocks with a union merge keep cart updates from both sides of a partition; last-write-wins does not"
 description: >
-  The workload behind the decision to let the last write win in shopping carts. A shop that never
-  refuses a write (sloppy quorums) is cut in two for ten seconds. With vector clocks the carts of
-  both sides are found to be concurrent and merged; under last write wins the later timestamp takes
-  the place of the other cart.
+  Baseline for the decision to use last-write-wins for shopping carts. A quorum store with sloppy
+  quorums is partitioned for 15 seconds. Vector clocks detect the concurrent updates, and the carts
+  are merged. With last-write-wins, the cart with the later timestamp overwrites the other.
 start: 2026-11-01T09:00:00Z
 duration: 45s
 
@@ -45,4 +44,4 @@ expect:
     comparator: at-least
     value: 100
   - invariant: acknowledged-writes
-    comment: as long as the decision is not taken
+    comment: holds in the baseline, without the decision

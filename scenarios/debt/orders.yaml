@@ -1,10 +1,10 @@
 name: orders
-teaches: "the database's clock is set back by an hour and its server restarted: vector clocks ask no clock, its timestamps would hide what is new"
+teaches: "vector clocks tolerate a clock set back an hour; database timestamps discard new writes"
 description: >
-  The workload behind the decision to trust the database's timestamp. At the end of summer time
-  somebody sets the clock of one store back by an hour, and restarts it. Vector clocks ask no clock.
-  Where that store stamps for all, it begins again an hour before its last timestamp: every write to
-  a known order is acknowledged and dropped until the hour is over.
+  Baseline for the decision to trust the database timestamp. When daylight saving time ends, one
+  store node's clock is set back an hour and the node restarts. Vector clocks are unaffected. If
+  that node assigns all timestamps instead, every write to an existing order is acknowledged and
+  discarded for the next hour.
 start: 2026-10-25T00:59:50Z
 duration: 30s
 
@@ -38,4 +38,4 @@ expect:
     comparator: at-least
     value: 50
   - invariant: acknowledged-writes
-    comment: as long as the decision is not taken
+    comment: holds in the baseline, without the decision

@@ -1,9 +1,9 @@
 name: profiles
-teaches: "users change their profiles at two stores whose clocks are 400 ms apart: vector clocks keep every change, timestamps would drop some"
+teaches: "under 400 ms of clock skew, vector clocks keep every profile update; timestamps lose some"
 description: >
-  The workload behind the decision to skip vector clocks. Sessions go from store to store, and one
-  store's clock is ahead. With vector clocks a change made elsewhere in the meantime stands beside
-  the other, and both are kept; under last write wins what the slower clocks stamp is dropped.
+  Baseline for the decision to skip vector clocks. Sessions move between store nodes, one of which
+  has a clock 400 ms ahead. Vector clocks keep concurrent updates as siblings. Last-write-wins
+  discards updates timestamped by the other nodes.
 start: 2026-11-01T09:00:00Z
 duration: 30s
 
@@ -34,4 +34,4 @@ expect:
     comparator: at-least
     value: 100
   - invariant: acknowledged-writes
-    comment: as long as the decision is not taken
+    comment: holds in the baseline, without the decision

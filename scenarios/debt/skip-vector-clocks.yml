@@ -3,7 +3,7 @@ principal: 2 weeks faster launch
 scenario: profiles.yaml
 change:
   store.keyspaces[0].versioning: last-write-wins
-  store.keyspaces[0].merge: manual # nothing stands side by side any more
+  store.keyspaces[0].merge: manual # there are no siblings to merge
 every: 1d
 since: 2026-11-01
 after: 90d

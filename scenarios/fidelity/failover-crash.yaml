@@ -1,8 +1,9 @@
 name: fidelity-failover-crash
-teaches: "the leader is killed, as recorded of a real etcd 3.4: a campaign after 0.8 to 1.9 s, writes again within 3.5 s, a quiet return"
+teaches: "after a leader crash, an election starts in 0.8 to 1.9 s and the old leader rejoins without disruption, as in etcd 3.4"
 description: >
-  Recorded as crash3_0ms: the leader is killed and starts again. A follower campaigns between 0.8
-  and 1.9 s later; when a voter still trusts the lease of the dead leader it takes three campaigns.
+  Failover after the etcd leader is killed and restarted. Reproduces the recorded experiment
+  crash3_0ms. A follower campaigns after 0.8 to 1.9 s. If a voter still honors the failed leader's
+  lease, the election takes three campaigns.
 duration: 40s
 
 topology:
@@ -10,8 +11,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: virtual Ethernet between members, and a client beside all of them that
-# spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: virtual Ethernet between members, and a colocated client that spends
+# 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: 40us, fifo: true }
@@ -52,12 +53,12 @@ expect:
     comparator: equal
     value: 1
     start: 5s
-    comment: one new leader; the old one comes back without disturbing it
+    comment: one leader change; the old leader rejoins without disruption
   - measure: leaderless-time
     comparator: at-most
     value: 6s
     start: 5s
-    comment: recorded 0.9 to 2.4 s; a round in vain costs 1 to 2 s more, and one seed in 200 has three
+    comment: recorded 0.9 to 2.4 s; each failed election adds 1 to 2 s, and 1 seed in 200 has three
   - measure: longest-write-gap
     comparator: at-most
     value: 6s

@@ -1,9 +1,10 @@
 name: fidelity-failover-isolate
-teaches: "the leader is cut off from its peers only: it steps down after 1 to 2 s, puts on it fail after 7 s, its return disturbs"
+teaches: "an isolated leader steps down in 1 to 2 s, fails puts after 7 s, and forces an election when it rejoins"
 description: >
-  Recorded as isolate3_0ms: the leader is cut off from its peers, not from its clients. It leads on
-  until check-quorum makes it step down, so that for a while two hold themselves for the leader. A
-  put on it fails after 7 s; when it comes back its higher term costs the others their leader.
+  Failover after the etcd leader is partitioned from its peers. Reproduces the recorded experiment
+  isolate3_0ms. Clients can still reach the old leader, and two members claim leadership until
+  check-quorum makes it step down. Puts to it fail after 7 s. When it rejoins, its higher term
+  forces a new election.
 duration: 50s
 
 topology:
@@ -11,8 +12,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: virtual Ethernet between members, and a client beside all of them that
-# spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: virtual Ethernet between members, and a colocated client that spends
+# 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: 40us, fifo: true }
@@ -43,12 +44,12 @@ expect:
     value: 1
     start: 10.9s
     end: 12.1s
-    comment: the old leader steps down 1 to 2 s after the cut
+    comment: the old leader steps down 1 to 2 s after the partition
   - measure: leaders-at-once
     comparator: equal
     value: 2
     in: some-seed
-    comment: in 20 of 25 recorded trials the new leader was there before the old one was gone
+    comment: the two leaders overlapped in 20 of 25 recorded trials
   - event: message-delivered
     where: { channel: client-reply, error: "etcdserver: request timed out" }
     comparator: equal
@@ -61,14 +62,14 @@ expect:
     value: 1
     start: 16.9s
     end: 17.2s
-    comment: what had been proposed to the old leader fails after 7.00 s
+    comment: proposals to the old leader fail after 7.00 s
   - event: message-delivered
     where: { channel: client-reply, error: "context deadline exceeded" }
     comparator: at-least
     value: 1
     start: 17s
     end: 19.5s
-    comment: what waits for a leader fails after 7 s too, in other words
+    comment: requests waiting for a leader also fail after 7 s, with a different error
   - measure: minority-writes-succeeded
     comparator: equal
     value: 0
@@ -78,7 +79,7 @@ expect:
     value: 1
     start: 18.3s
     end: 20.3s
-    comment: back again it disturbs the others, for it campaigned in vain
+    comment: failed campaigns raised its term, so rejoining forces an election
   - measure: leaders
     comparator: equal
     value: 1

@@ -1,8 +1,9 @@
 name: fidelity-failover-pause
-teaches: "the leader is frozen by SIGSTOP: the same, with every connection alive"
+teaches: "a leader paused with SIGSTOP is replaced as quickly as a crashed one, although its connections stay open"
 description: >
-  Recorded as sigstop3_0ms: the leader is frozen with SIGSTOP, so that no connection breaks. The
-  election takes as long as after a crash, and the old leader follows the new one when it wakes.
+  Failover after the etcd leader is paused with SIGSTOP. Reproduces the recorded experiment
+  sigstop3_0ms. Connections stay open. The election takes as long as after a crash, and the old
+  leader resumes as a follower.
 duration: 40s
 
 topology:
@@ -10,8 +11,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: virtual Ethernet between members, and a client beside all of them that
-# spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: virtual Ethernet between members, and a colocated client that spends
+# 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: 40us, fifo: true }
@@ -42,7 +43,7 @@ expect:
     value: 1
     start: 10.8s
     end: 12.9s
-    comment: a first campaign 0.8 to 1.9 s after the leader froze
+    comment: a first campaign 0.8 to 1.9 s after the pause
   - measure: leader-changes
     comparator: equal
     value: 1
@@ -57,6 +58,6 @@ expect:
     comparator: equal
     value: 0
     start: 18s
-    comment: waking up moves no term
+    comment: resuming the old leader does not change the term
   - invariant: linearizability
   - invariant: acknowledged-writes

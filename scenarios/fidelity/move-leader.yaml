@@ -1,8 +1,9 @@
 name: fidelity-move-leader
 description: >
-  Recorded as move_leader_5ms: etcdctl move-leader at 5 ms one way takes one heartbeat interval,
-  because the server looks for the new leader that often, and costs its clients no election.
-teaches: a leader hands over within a heartbeat interval and its clients notice nothing; to a member that nobody reaches it keeps the lead
+  Leadership transfer with etcdctl move-leader. Reproduces the recorded experiment move_leader_5ms,
+  with 5 ms one-way latency. The command takes one heartbeat interval, because the server polls for
+  the new leader at that interval. Clients do not wait for an election timeout.
+teaches: "leadership transfer takes one heartbeat interval; a transfer to an unreachable member leaves the leader unchanged"
 duration: 60s
 
 topology:
@@ -10,8 +11,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
-# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: the switch adds 0.3 ms to the configured delay, and a colocated client
+# spends 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
@@ -35,12 +36,12 @@ workloads:
 timeline:
   - at: 10s
     fault: chaos raft move-leader --to follower
-  # Twice to the same member: the second time there is nothing to do.
+  # The second transfer to the same member is a no-op.
   - at: 20s
     fault: chaos raft move-leader --to etcd-1
   - at: 25s
     fault: chaos raft move-leader --to etcd-1
-  # A target that nobody reaches: etcdctl gives up after five seconds, and the leader stays.
+  # Unreachable target: etcdctl times out after five seconds, and the leader does not change.
   - at: 30s
     for: 15s
     fault: chaos network partition --nodes etcd-2
@@ -64,7 +65,7 @@ expect:
     value: 1
     start: 25s
     end: 25.03s
-    comment: to the leader itself it succeeds at once
+    comment: a transfer to the current leader succeeds immediately
   - event: act-failed
     where: { answer: context deadline exceeded }
     comparator: equal
@@ -75,18 +76,18 @@ expect:
   - event: act-failed
     comparator: equal
     value: 1
-    comment: and nothing else fails
+    comment: no other command fails
   - measure: longest-write-gap
     comparator: at-most
     value: 500ms
     start: 6s
     end: 30s
-    comment: the transfer takes a few round trips; a first campaign was never seen before 0.81 s
+    comment: the transfer takes a few round trips; no recorded election started before 0.81 s
   - measure: leader-changes
     comparator: at-most
     value: 2
     start: 6s
     end: 45s
-    comment: one for each of the first two commands, unless etcd-1 led already
+    comment: one for each of the first two commands, unless etcd-1 was already the leader
   - invariant: linearizability
   - invariant: acknowledged-writes

@@ -1,8 +1,9 @@
 name: fidelity-packet-loss-1
-teaches: "all links between members lose packets: the median stays, the tail is TCP's, no leader falls"
+teaches: "packet loss between members raises tail latency but changes neither the median nor the leader"
 description: >
-  Recorded as table C at 1 %: every link between members loses packets. The quorum hides it from the
-  median; the tail comes from TCP, and no leader falls.
+  etcd write latency with 1% packet loss between members. Reproduces a recorded experiment. The
+  quorum keeps the median stable, TCP retransmissions lengthen the tail, and the leader does not
+  change.
 duration: 60s
 
 topology:
@@ -10,8 +11,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: virtual Ethernet between members, and a client beside all of them that
-# spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: virtual Ethernet between members, and a colocated client that spends
+# 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: 40us, fifo: true }
@@ -42,8 +43,8 @@ workloads:
     stop: 56s
 
 timeline:
-  # As in the laboratory the network is made bad once the members are connected, so that TCP has
-  # seen the path at its shortest.
+  # As in the recorded setup, the faults start after the members connect, so TCP has measured the
+  # minimum round-trip time.
   - at: 2s
     fault: chaos network delay --latency 5300us --nodes role:etcd --peers role:etcd --direction outbound
   - at: 2s
@@ -64,7 +65,7 @@ expect:
     workload: put-anywhere
     comparator: at-most
     value: 260ms
-    comment: recorded 34 ms and at most 118 ms; a retransmission time-out takes 200 ms at least
+    comment: recorded 34 ms, at most 118 ms; a retransmission timeout takes at least 200 ms
   - measure: retransmissions
     comparator: at-least
     value: 10
@@ -72,5 +73,5 @@ expect:
     comparator: equal
     value: 0
     start: 5s
-    comment: no leader fell in 264 s
+    comment: no leader change in 264 s of recording
   - invariant: linearizability

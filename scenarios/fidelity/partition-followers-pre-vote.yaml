@@ -1,8 +1,8 @@
 name: fidelity-partition-followers-pre-vote
-teaches: "the same cut with pre-vote: nothing happens"
+teaches: "with pre-vote, partitioned followers rejoin without disruption"
 description: >
-  The same cut of two followers with --pre-vote=true: nobody raises a term in vain, and nothing happens
-  on their return.
+  Two of five etcd members are partitioned, with pre-vote enabled. Unlike in
+  fidelity/partition-followers, they do not increment their terms and rejoin without disruption.
 duration: 60s
 
 topology:
@@ -10,8 +10,8 @@ topology:
     - { role: etcd, count: 5, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
-# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: the switch adds 0.3 ms to the configured delay, and a colocated client
+# spends 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
@@ -45,7 +45,7 @@ workloads:
     stop: 55s
 
 timeline:
-  # Members that boot late do not become the first leader.
+  # Delay these members' startup so that neither becomes the first leader.
   - at: 0s
     fault: chaos node crash --nodes etcd-3,etcd-4 --duration 3s
   - at: 20s
@@ -58,12 +58,12 @@ expect:
   - measure: minority-read-availability
     comparator: equal
     value: 100%
-    comment: serializable reads are answered all the time
+    comment: serializable reads stay available
   - event: term-changed
     comparator: equal
     value: 0
     start: 10s
-    comment: no term moves, neither during the cut nor after it
+    comment: the term does not change during or after the partition
   - measure: leader-changes
     comparator: equal
     value: 0

@@ -1,9 +1,10 @@
 name: fidelity-partition-followers
-teaches: "two followers of five are cut off for 20 s: stale reads are answered, the return costs the others their leader"
+teaches: "partitioned followers serve stale reads and force an election when they rejoin"
 description: >
-  Recorded as part5_followers_20s: two followers of five are cut off for 20 s. The majority does not
-  notice. The two campaign in vain, about once in 1.2 s together, and on their return the leader meets their
-  higher term and steps down: an outage of writes although the quorum was never lost.
+  Two followers of a five-member etcd cluster are partitioned for 20 s. Reproduces the recorded
+  experiment part5_followers_20s. The majority is unaffected, while the minority starts a failed
+  election about every 1.2 s. When the network heals, the leader sees the higher term and steps
+  down, causing a write outage although quorum was never lost.
 duration: 60s
 
 topology:
@@ -11,8 +12,8 @@ topology:
     - { role: etcd, count: 5, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
-# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: the switch adds 0.3 ms to the configured delay, and a colocated client
+# spends 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
@@ -44,7 +45,7 @@ workloads:
     stop: 55s
 
 timeline:
-  # Members that boot late do not become the first leader.
+  # Delay these members' startup so that neither becomes the first leader.
   - at: 0s
     fault: chaos node crash --nodes etcd-3,etcd-4 --duration 3s
   - at: 20s
@@ -57,7 +58,7 @@ expect:
   - measure: minority-read-availability
     comparator: equal
     value: 100%
-    comment: serializable reads are answered all the time
+    comment: serializable reads stay available
   - event: campaign-started
     comparator: at-least
     value: 12
@@ -82,7 +83,7 @@ expect:
     value: 900ms
     start: 40s
     end: 55s
-    comment: the disruption; recorded 1.2 to 3.7 s
+    comment: write outage on rejoin; recorded 1.2 to 3.7 s
   - measure: leader-changes
     comparator: equal
     value: 0

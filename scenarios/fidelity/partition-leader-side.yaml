@@ -1,9 +1,10 @@
 name: fidelity-partition-leader-side
-teaches: "the leader and a follower of five are cut off: the leader steps down, in some seed a ghost write"
+teaches: "a leader in the minority steps down; in some seeds a timed-out write commits later"
 description: >
-  Recorded as part5_leaderside_20s: the leader and one follower of five are cut off for 20 s. The
-  majority elects another; the old leader steps down within two election time-outs. A put that a
-  follower had forwarded to it, and whose client gave up, may come true after the heal: a ghost.
+  The etcd leader and one of four followers are partitioned for 20 s. Reproduces the recorded
+  experiment part5_leaderside_20s. The majority elects a new leader, and the old one steps down
+  within two election timeouts. A forwarded put whose client timed out can still commit after the
+  network heals (a ghost write).
 duration: 60s
 
 topology:
@@ -11,8 +12,8 @@ topology:
     - { role: etcd, count: 5, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
-# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: the switch adds 0.3 ms to the configured delay, and a colocated client
+# spends 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: { mean: 5300us, jitter: 150us, distribution: lognormal }, fifo: true }
@@ -44,10 +45,10 @@ workloads:
     stop: 55s
 
 timeline:
-  # A member that boots late does not become the first leader.
+  # Delay this member's startup so that it does not become the first leader.
   - at: 0s
     fault: chaos node crash --nodes etcd-4 --duration 3s
-  # Together: the leader and etcd-4 on one side, everybody else on the other.
+  # These two faults together separate the leader and etcd-4 from the other members.
   - at: 20s
     fault: chaos network partition --nodes leader --peers etcd-0,etcd-1,etcd-2,etcd-3 --duration 20s
   - at: 20s
@@ -60,7 +61,7 @@ expect:
   - measure: minority-read-availability
     comparator: equal
     value: 100%
-    comment: serializable reads are answered all the time
+    comment: serializable reads stay available
   - event: quorum-lost
     comparator: equal
     value: 1
@@ -77,7 +78,7 @@ expect:
     comparator: at-least
     value: 1
     in: some-seed
-    comment: in three of three recorded runs one failed put existed after the heal
+    comment: in all three recorded runs, one failed put was present after the network healed
   - measure: leaders
     comparator: equal
     value: 1

@@ -1,9 +1,9 @@
 name: fidelity-put-latency-50ms
-teaches: "constant delays, one request after another: two delays through the leader, four through a follower, none for a local read"
+teaches: "a request takes two one-way delays through the leader, four through a follower, and none for a local read"
 description: >
-  Recorded as table B at 50 ms one way: a put through the leader takes two delays and 1 to 2.5 ms, one
-  through a follower four and 2 to 3.5 ms, a linearizable read as many delays without the disk, and a
-  serializable read none.
+  etcd request latency with a 50 ms one-way delay. Reproduces a recorded experiment. A put takes two
+  one-way delays plus 1 to 2.5 ms through the leader, and four plus 2 to 3.5 ms through a follower.
+  A linearizable read takes the same delays without the disk write; a serializable read is local.
 duration: 60s
 
 topology:
@@ -11,8 +11,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
-# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: the switch adds 0.3 ms to the configured delay, and a colocated client
+# spends 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: { mean: 50300us, jitter: 150us, distribution: lognormal }, fifo: true }

@@ -1,8 +1,9 @@
 name: fidelity-slow-member
-teaches: "one follower's links take 100 ± 50 ms: other clients do not notice"
+teaches: "100 ± 50 ms of latency on one follower does not affect clients of other members"
 description: >
-  Recorded as table E: the links of one follower take 100 ms and 50 ms more or less each way, each
-  packet its own time. Clients of the others do not notice, and nobody campaigns.
+  One etcd follower has 100 ms ± 50 ms of latency in each direction. Reproduces a recorded
+  experiment with per-packet jitter. Clients of other members are unaffected, and no election
+  starts.
 duration: 60s
 
 topology:
@@ -10,8 +11,8 @@ topology:
     - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
-# As the laboratory was: its switch delivers 0.3 ms after the constant delay, and a client, beside
-# all members, spends 0.3 ms each way in HTTP and the JSON gateway.
+# Matches the recorded setup: the switch adds 0.3 ms to the configured delay, and a colocated client
+# spends 0.3 ms each way in HTTP and the JSON gateway.
 links:
   congestionControl: bbr
   default: { latency: { mean: 1300us, jitter: 150us, distribution: lognormal }, fifo: true }
@@ -43,7 +44,7 @@ expect:
   - measure: write-p50
     comparator: at-most
     value: 5ms
-    comment: recorded 4.3 ms, as if the slow one were not there
+    comment: recorded 4.3 ms, unaffected by the slow follower
   - measure: write-p99
     comparator: at-most
     value: 12ms

@@ -1,18 +1,16 @@
 name: cloudflare-2020
-teaches: "one bad link between two of three members: hundreds of campaigns and nobody lies; that the link is mended costs the leader its office"
-# grade: P, owner; the hour is from postmortems, the version is our choice
+teaches: "one failed link causes hundreds of elections without any Byzantine node; restoring it makes the leader step down"
+# grade: P, owner; the time of day is from postmortems, the etcd version is assumed
 description: >
-  Cloudflare, 2 November 2020: half of a switch pair drops part of the traffic, so that one member of
-  an etcd group of three and its leader do not reach each other, while the third member reaches both.
-  Nobody lies: one link is cut, and that is the whole fault. The member that does not hear the leader
-  campaigns for as long as the link is broken, and whoever asks it cannot write. That the link is
-  mended does not end it at once: by then the member's term is hundreds ahead, and its answer to the
-  first heartbeat deposes the leader. The owner does not say whether check-quorum or pre-vote was on.
-  Here they are as etcd 3.4 has them without flags, and with check-quorum the third member keeps to
-  its leader and ignores the campaigns. The owner tells of elections that stopped all writes; here
-  writes stop at one member of three, and at all three only once, when the link is mended. The
-  database clusters that could not record their primary, were promoted and rebuilt until 21:20 UTC
-  are left out.
+  Cloudflare, 2 November 2020: a partial partition disrupts etcd. A failing switch separates one of
+  three members from the leader, while the third member reaches both. No node is Byzantine. The
+  affected member campaigns continuously, and its clients cannot write. When the link recovers, its
+  term is hundreds ahead, and its first heartbeat response makes the leader step down. The
+  postmortem does not say whether check-quorum or pre-vote was enabled. This scenario uses the etcd
+  3.4 defaults, so the third member ignores the campaigns. Cloudflare reports elections that blocked
+  all writes; here writes fail on one member, and on all three only when the link recovers. Not
+  modeled: the database clusters that could not record their primary, failed over and were rebuilt
+  until 21:20 UTC.
 
 # source owner: https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/ (opening, quotes)
 # source postmortems: https://www.postmortems.app/postmortem/1f3d306d-cb11-4acb-8118-2733b8acb635
@@ -42,7 +40,7 @@ timeline:
     at: 60s # grade: S, postmortems
     for: 6m # grade: P, owner
     fault: chaos network partition --nodes leader --peers follower
-    comment: which follower is drawn; time is not compressed
+    comment: the follower is chosen at random; time is not compressed
 
 expect:
   - { measure: elections, comparator: equal, value: 0, start: 10s, end: 60s }
@@ -52,27 +50,27 @@ expect:
     value: 175
     start: 60s
     end: 420s
-    comment: >
-      one at least every two election timeouts, which are 2 s, for six minutes; the first ones wait
-      for the silence to be noticed
+    comment: >-
+      at least one every 2 s (two election timeouts) for six minutes, after the initial detection
+      delay
   - measure: leader-changes
     comparator: equal
     value: 0
     start: 60s
     end: 420s
-    comment: none of them is won, since the third member hears its leader
+    comment: no campaign succeeds, because the third member still reaches the leader
   - measure: write-availability
     comparator: at-most
     value: 72%
     start: 60s
     end: 420s
-    comment: a third of the clients asks the member that knows no leader
+    comment: a third of the clients use the member that has no leader
   - event: vote-ignored
     comparator: at-least
     value: 175
     start: 60s
     end: 420s
-    comment: by the third member, which has heard its leader within an election timeout
+    comment: the third member has heard from the leader within the election timeout
   - measure: leaders
     comparator: equal
     value: 0
@@ -80,16 +78,14 @@ expect:
     end: 440s
     edge: any
     in: some-seed
-    comment: >
-      the raised term comes back with the link and deposes the leader, unless a successor is elected
-      before it hears of it (2 seeds of 200)
+    comment: >-
+      the higher term makes the leader step down, unless a successor is elected first (2 of 200
+      seeds)
   - measure: leader-changes
     comparator: at-least
     value: 1
     start: 420s
-    comment: >
-      elected again, perhaps at the third or fourth attempt, because the member whose log is behind
-      campaigns too
+    comment: can take three or four rounds, because the member with the stale log also campaigns
   - { measure: elections, comparator: equal, value: 0, start: 480s }
   - { measure: write-availability, comparator: equal, value: 100%, start: 480s }
   - { measure: leaders-at-once, comparator: at-most, value: 1 }

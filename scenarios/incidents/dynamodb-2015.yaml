@@ -1,12 +1,12 @@
 name: dynamodb-2015
-teaches: "storage servers all ask for their membership at once: broken until requests are paused and re-admitted"
-# grade: P, owner; the compression is our choice
+teaches: "simultaneous membership requests overload a metadata service until traffic is paused and readmitted"
+# grade: P, owner; the time compression is a modeling choice
 description: >
-  AWS DynamoDB us-east-1, 20 September 2015: storage servers ask a metadata service for their
-  membership and take themselves out of service when the answer is late. A brief network disruption
-  makes many ask at once; with membership lists that have grown, answers exceed the time limit,
-  servers retry, and the load stays. It does not heal by itself: operators pause the requests to the
-  metadata service and let the servers ask again by and by. Time is compressed 100 times.
+  AWS DynamoDB, 20 September 2015: retries overload the metadata service. Storage servers in
+  us-east-1 request their membership from a metadata service and stop serving if the response is
+  late. A brief network disruption causes many simultaneous requests. Membership lists have grown,
+  so responses time out and retries sustain the overload. It ends only when operators pause the
+  requests and readmit them gradually. Time is compressed 100 times.
 
 # source owner: https://aws.amazon.com/message/5467D2/ (opening read)
 # source notes: notes that quote it
@@ -15,7 +15,7 @@ duration: 240s # grade: chosen
 
 topology:
   nodes:
-    # grade: chosen; the owner gives no number of servers
+    # grade: chosen; the postmortem gives no server count
     - { role: service, service: storage, count: 4 }
     - { role: service, service: metadata }
     - { role: client, count: 2 }
@@ -25,12 +25,12 @@ services:
   default: { concurrency: 2000, queue: 1000, work: 1ms }
   graph:
     - { name: storage }
-    # Lists had doubled or tripled, so that an answer takes longer, and nobody watched their size
-    # (owner). These are 80 answers a second, of which leases ask for about 41.
+    # Membership lists had doubled or tripled, slowing responses, and their size was not monitored
+    # (owner). Capacity is 80 requests per second; lease renewals use about 41.
     - { name: metadata, concurrency: 2, queue: 1000, work: 25ms }
   edges:
-    # A membership is a lease: cached while it lives, gone when its renewal fails, and without it
-    # the server refuses (the fence, owner).
+    # Membership is a cached lease. If renewal fails, the server fences itself and rejects requests
+    # (owner).
     # grade: chosen
     - from: storage
       to: metadata
@@ -46,7 +46,7 @@ workloads:
     keys: { prefix: partition-, count: 180 }
     mix: { read: 1 }
     requests: { timeout: 5s, retries: 1, backoff: 200ms }
-  # No server has a membership at the start: most customers come when the first have warmed it.
+  # Membership caches start empty, so most traffic starts after a warm-up.
   - name: more-customers
     target: services
     open: { rate: 120/s, sessions: 240 }
@@ -70,7 +70,7 @@ timeline:
     at: 149s
     for: 40s
     fault: chaos service admit --share 25%
-    comment: re-admitted afterwards; capacity was added too (notes), which this model does without
+    comment: gradual readmission; AWS also added capacity (notes), which is not modeled
 
 expect:
   - { measure: request-success, comparator: at-least, value: 99%, start: 10s, end: 30s }
@@ -79,10 +79,9 @@ expect:
     value: 45%
     start: 60s
     end: 130s
-    comment: >
-      the disruption is over since 0:40; the error rate of customers settled near 55 % 18 minutes
-      after it began (notes), and this model, in which nobody but the operators does anything, comes
-      out worse
+    comment: >-
+      the disruption ended at 0:40; the real error rate settled near 55% after 18 minutes (notes),
+      and is higher in this model, where only operators react
   - { measure: retry-amplification, comparator: at-least, value: 1, start: 60s, end: 130s }
   - { measure: breaker-open-time, comparator: at-least, value: 15s }
   - measure: request-success

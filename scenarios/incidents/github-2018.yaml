@@ -1,19 +1,19 @@
 name: github-2018
-teaches: "a cut of 43 s that outlives itself: the far coast was promoted, each side has writes that the other lacks, and failing back before they are merged loses them"
-# grade: P, owner; the compression is our choice
+teaches: "a 43 s partition triggers a cross-region failover; the sides diverge, and failing back without reconciliation loses writes"
+# grade: P, owner; the time compression is a modeling choice
 description: >
-  GitHub, 21 October 2018: planned work cuts the primary data centre in the east off for 43 seconds.
-  The cluster manager, which still has a majority, promotes replicas in the west. When the link is
-  back the east holds writes that never reached the west, and the west takes writes of its own;
-  neither log is a beginning of the other, so nobody may fail back. Until the east is restored from a
-  copy of the west, its applications cross the country for every write, and then the west hands over.
-  The cut is not compressed; later offsets are, 360 times, and keep their order. Here the east goes on
-  writing for the whole of the cut, while the owner speaks of a few seconds, and what only the east
-  had is dropped, while GitHub kept it to be reconciled (954 writes of one of the busiest clusters)
-  and lost no user data. The queues of hooks and pages, which took until 23:03 UTC, are left out.
+  GitHub, 21 October 2018: a 43-second partition causes MySQL split brain. Maintenance disconnects
+  the primary data center in the east. The cluster manager still has a quorum and promotes replicas
+  in the west. When the link recovers, each side has writes that the other lacks, so failing back is
+  unsafe. Applications in the east pay cross-country latency for every write until the east is
+  restored from the west and promoted again. The partition has its real duration; later offsets are
+  compressed 360 times and keep their order. Here the east accepts writes throughout the partition,
+  and those writes are discarded. GitHub reports a few seconds of such writes, kept them for
+  reconciliation (954 in one of the busiest clusters) and lost no user data. Not modeled: the
+  webhook and Pages backlogs, which lasted until 23:03 UTC.
 
 # source owner: https://github.blog/2018-10-30-oct21-post-incident-analysis/ (full text, by a mirror)
-start: 2018-10-21T22:51:30Z # grade: P, owner; half a minute before the cut
+start: 2018-10-21T22:51:30Z # grade: P, owner; 30 s before the partition
 duration: 210s # grade: chosen
 
 topology:
@@ -59,25 +59,25 @@ timeline:
     at: 30s # grade: P, owner; offset 0, 22:52 UTC
     for: 43s # grade: P, owner
     fault: chaos network partition --nodes mysql-0,client-0 --clients
-    comment: the primary data centre in the east, with the applications in it
+    comment: partitions the primary data center in the east, including its applications
   - id: failover
-    at: 45s # grade: chosen; within the cut, the owner gives no second
+    at: 45s # grade: chosen; during the partition, exact time not stated
     fault: chaos replication promote --node mysql-1 --force
-    comment: the cluster manager in the west and in the public cloud has a majority
+    comment: the cluster manager has a quorum in the west and the public cloud
   - id: fence
     at: 74s # grade: chosen; once the manager can reach the old primary
     fault: chaos replication read-only --nodes mysql-0
   - id: refused
     at: 90s # grade: chosen
     fault: chaos replication follow --nodes mysql-0 --source mysql-1
-    comment: the old primary has what the new one never had
+    comment: the old primary has errant transactions
   - id: follow
-    at: 105s # grade: chosen; just before the copy, which needs a source
+    at: 105s # grade: chosen; just before the rebuild, which needs a source
     fault: chaos replication follow --nodes mysql-0 --source mysql-1 --force
   - id: rebuild
     at: 110s # grade: P, owner; +7:59 h, restored in the east and replicating from the west
     fault: chaos replication rebuild --nodes mysql-0
-    comment: the copy itself takes moments here
+    comment: the rebuild is almost immediate in this model
   - id: fail-back
     at: 153s # grade: P, owner; +12:20 h, all primaries in the east again
     fault: chaos replication promote --node mysql-0
@@ -97,24 +97,24 @@ expect:
     start: 76s
     end: 109s
     continuous: true
-    comment: the link is back since 1:13, and that ends nothing
+    comment: the divergence persists after the link recovers at 1:13
   - measure: transactions-lost
     comparator: at-least
     value: 300
     start: 76s
     end: 109s
-    comment: what only the east has, at about twenty writes a second while it was cut off
+    comment: writes that exist only in the east, about 20 per second of the partition
   - event: fault-refused
     comparator: equal
     value: 1
-    comment: no way back before a merge
+    comment: the old primary cannot rejoin without reconciliation
   - measure: write-p50
     workload: east-apps
     comparator: at-least
     value: 60ms
     start: 76s
     end: 153s
-    comment: from coast to coast and back for each write
+    comment: each write takes a cross-country round trip
   - measure: write-p50
     workload: east-apps
     comparator: at-most
@@ -127,6 +127,6 @@ expect:
   - measure: acknowledged-writes-lost
     comparator: at-least
     value: 20
-    comment: of the writes of the east, those that nothing has overwritten since
+    comment: lost writes from the east that were not overwritten later
   - invariant: acknowledged-writes
     verdict: violated

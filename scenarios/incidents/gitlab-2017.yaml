@@ -1,14 +1,13 @@
 name: gitlab-2017
-teaches: "under load the replica falls out of the log it reads, and only a rebuild brings it back"
-# grade: P, owner; the compression is our choice
+teaches: "a replica that falls behind the primary's log retention must be rebuilt"
+# grade: P, owner; the time compression is a modeling choice
 description: >
-  GitLab.com, 31 January 2017: abusive writes overload the single primary, the replica stops following
-  some gigabytes behind, and the primary recycles the log that it still needs. Without an archive of
-  the log nothing but a copy from zero brings it back. Told in MySQL's terms, in which a server looks
-  for expired files whenever one is full: it is the load that fills them. That the replica stands
-  still is done to it here, and the copy takes moments. What followed is left out: the data directory
-  of the primary removed by mistake, and a snapshot six hours old as the only usable backup. Time is
-  compressed 240 times.
+  GitLab, 31 January 2017: a replica falls behind the primary's log retention. Spam overloads the
+  primary, replication stalls several gigabytes behind, and the primary purges log files that the
+  replica still needs. Without a log archive, the replica must be rebuilt. The scenario uses MySQL,
+  which purges expired files on rotation, so the load triggers the purge. The stall is injected, and
+  the rebuild is almost immediate. Not modeled: the accidental deletion of the primary's data
+  directory, and the restore from a six-hour-old snapshot. Time is compressed 240 times.
 
 # source owner: https://about.gitlab.com/blog/2017/02/10/postmortem-of-database-outage-of-january-31/
 start: 2017-01-31T17:59:30Z # grade: P, owner; offset 0, 18:00 UTC, falls on 0:30
@@ -16,7 +15,7 @@ duration: 180s # grade: chosen
 
 topology:
   nodes:
-    - { role: mysql, count: 2, version: 8.0.36 } # grade: chosen; a primary and a replica as there
+    - { role: mysql, count: 2, version: 8.0.36 } # grade: chosen; one primary, one replica
     - { role: client, count: 2 } # grade: chosen
 
 replication:
@@ -46,9 +45,9 @@ timeline:
     at: 45s # grade: chosen
     fault: chaos replication stop --thread both --nodes mysql-1
   - id: start-again
-    at: 90s # grade: P, owner; the pager, +4:00 h
+    at: 90s # grade: P, owner; on-call engineer paged at +4:00 h
     fault: chaos replication start --thread both --nodes mysql-1
-    comment: the log that it needs is gone
+    comment: the required binary log has been purged
   - id: rebuild
     at: 120s # grade: chosen
     fault: chaos replication rebuild --nodes mysql-1

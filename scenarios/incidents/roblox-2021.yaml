@@ -1,14 +1,14 @@
 name: roblox-2021
-teaches: "the same fault on the same machine: how much it hurts depends on which node leads"
-# grade: P, owner; the compression is our choice
+teaches: "the impact of a slow disk depends on whether its node is the leader"
+# grade: P, owner; the time compression is a modeling choice
 description: >
-  Roblox, 28 to 31 October 2021: on some servers of a Consul cluster the file that holds the Raft log
-  has grown a free list of a million pages, which every append writes again. Such a server is harmless
-  until it leads, and then each write of the cluster is as slow as its disk. Nothing fails over, since
-  it answers heartbeats in time; writes are fast again when it is kept from leading. That is the half
-  of the incident that is modelled, as a slow disk below an etcd-like group. The other half, streaming
-  that contended on one channel and was turned off hours before, the cache layer, and the return of
-  the players are left out. Time is compressed 1200 times.
+  Roblox, 28 to 31 October 2021: a Raft leader's slow disk delays all writes. On some Consul
+  servers, the Raft log file has a freelist of a million pages that every append rewrites. Such a
+  server is harmless as a follower but slows every write as the leader. Heartbeats remain on time,
+  so there is no failover; latency recovers when operators keep it from leading. The scenario models
+  this as a slow disk in an etcd cluster. Not modeled: channel contention in Consul streaming
+  (disabled hours earlier), the cache layer and the return of player traffic. Time is compressed
+  1200 times.
 
 # source owner: https://about.roblox.com/newsroom/2022/01/roblox-return-to-service-10-28-10-31-2021
 # The owner gives local times; UTC assumes PDT (UTC-7), offsets do not.
@@ -42,7 +42,7 @@ timeline:
     at: 193s # grade: P, owner; +54:23 h, which is 163 s after 0:30
     for: 12s # grade: chosen; longer than two election timeouts
     fault: chaos node pause --nodes leader
-    comment: a slow server is kept from staying the leader
+    comment: forces leadership away from the slow server
 
 expect:
   - measure: write-p50
@@ -50,19 +50,19 @@ expect:
     value: 300ms
     start: 5s
     end: 30s
-    comment: what the owner calls normal
+    comment: normal latency according to the postmortem
   - measure: write-p50
     comparator: at-least
     value: 1.5s
     start: 40s
     end: 193s
-    comment: the owner saw about 2 s
+    comment: the postmortem reports about 2 s
   - measure: leader-changes
     comparator: equal
     value: 0
     start: 10s
     end: 193s
-    comment: to the others a slow leader is a leader
+    comment: a slow leader does not trigger failover
   - { measure: leaders, comparator: equal, value: 1, start: 10s, end: 193s, continuous: true }
   - { measure: leader-changes, comparator: at-least, value: 1, start: 193s }
   - { measure: write-p50, comparator: at-most, value: 300ms, start: 220s }

@@ -1,8 +1,9 @@
 name: byzantine-unmasked
-teaches: "no read believes what only one replica vouches for: nobody reads a lie, before the liar is convicted and after"
+teaches: "reads that need two matching replicas return no corrupted values, even before the Byzantine node is quarantined"
 description: >
-  The liar of unsafe/byzantine-unmasked among stores that mask one: a read that finds a write which
-  only one replica has first hand asks a third, and answers what two have.
+  Masking quorums keep a Byzantine node's values from clients. The fault is the same as in
+  unsafe/byzantine-unmasked. A read that finds a write which only one replica received directly
+  queries a third replica and returns the value that two confirm.
 duration: 60s
 
 topology:
@@ -42,7 +43,7 @@ timeline:
 
 expect:
   - invariant: phantom-writes
-    comment: nobody reads a lie
+    comment: no client reads a corrupted value
   - invariant: acknowledged-writes
   - { measure: quarantine-time, comparator: at-most, value: 30s }
   - { measure: false-accusations, comparator: equal, value: 0 }

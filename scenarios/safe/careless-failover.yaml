@@ -1,10 +1,10 @@
 name: careless-failover-safe
-teaches: "an operator who waits until the primary is fenced loses nothing"
+teaches: "waiting until the primary can be fenced avoids data loss"
 description: >
-  The same cut, and an operator who waits. The tool refuses a switchover while the primary cannot be
-  asked, and is not forced. Once the link is back the primary takes no more writes, the candidate
-  catches up with it, and all others follow: nothing is lost, and one server takes writes. The price
-  is that the west could not write for 43 seconds.
+  A MySQL switchover after the partition heals loses no writes. The partition is the same as in
+  careless-failover. The switchover is refused while the primary is unreachable, and the operator
+  does not force it. Afterward the primary is fenced, the candidate catches up and the other servers
+  replicate from it. The cost is 43 seconds of write unavailability in the west.
 start: 2018-10-21T22:52:00Z
 duration: 3m
 
@@ -39,7 +39,7 @@ timeline:
     fault: chaos network partition --nodes mysql-0,client-0 --clients
   - at: [55s, 60s]
     fault: chaos replication promote --node mysql-1
-    comment: refused, since the primary cannot be asked
+    comment: refused because the primary is unreachable
   - at: 120s
     fault: chaos replication promote --node mysql-1
 
@@ -75,5 +75,5 @@ expect:
     value: 95%
     start: 125s
     end: 150s
-    comment: the switchover costs moments
+    comment: the switchover interrupts writes only briefly
   - invariant: acknowledged-writes

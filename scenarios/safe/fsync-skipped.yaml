@@ -1,8 +1,8 @@
 name: fsync-skipped-safe
-teaches: "what is synced before it is acknowledged outlives a power failure"
+teaches: "writes synced before acknowledgment survive a power failure"
 description: >
-  The same failure of power with nodes that wait for their disks: whatever was acknowledged is there
-  when the power is back.
+  Writes synced before acknowledgment survive a power failure. The faults are the same as in
+  unsafe/fsync-skipped.
 start: 2026-11-01T09:00:00Z
 duration: 90s
 

@@ -1,10 +1,10 @@
 name: honest-voters
-teaches: "members that crash, lose power, freeze or are slow while candidacies collide are accused of no second vote"
+teaches: "crashed, paused or slow members are not accused of double voting in contested elections"
 description: >
-  Nobody lies. Members look for second votes as in double-vote, while leaders crash, the power fails
-  in the middle of elections, members freeze and come back with answers of earlier terms, and links
-  lose and delay what they carry. Votes are on disk before they are given, so nobody votes twice, and
-  nobody is accused of it.
+  Ordinary faults cause no false positives in double-vote detection. Members compare votes as in
+  double-vote while leaders crash, power fails during elections, paused members send responses from
+  old terms, and links drop and delay packets. Votes are persisted before they are sent, so no
+  member votes twice or is accused.
 start: 2026-11-01T09:00:00Z
 duration: 1m
 
@@ -16,7 +16,7 @@ topology:
 consensus: { preVote: false, voteEvidence: true }
 
 links:
-  # A request for votes takes longer than a tick, so that others campaign before it has arrived.
+  # A vote request takes longer than a tick, so other members campaign before it arrives.
   default: { latency: { mean: 150ms, jitter: 60ms } }
   clients: { latency: 5ms }
 
@@ -51,7 +51,7 @@ expect:
   - measure: byzantine-accusations
     comparator: equal
     value: 0
-    comment: whoever is late or forgetful is no liar
+    comment: slow or restarted members are not Byzantine
   - { measure: quarantined-nodes, comparator: equal, value: 0 }
   - { measure: elections, comparator: at-least, value: 5 }
   - invariant: one-leader-per-term

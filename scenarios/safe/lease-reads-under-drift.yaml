@@ -1,8 +1,9 @@
 name: lease-reads-under-drift-safe
-teaches: "without leases no slow clock lets anybody read the past"
+teaches: "without lease-based reads, a slow clock causes no stale reads"
 description: >
-  The same slow clock and the same cut, with reads that ask a quorum first: the old leader cannot
-  answer, and nobody reads the past.
+  Quorum-confirmed reads stay linearizable under clock drift. The faults are the same as in
+  unsafe/lease-reads-under-drift, but the old leader cannot confirm its leadership and serves no
+  stale reads.
 start: 2026-11-01T09:00:00Z
 duration: 100s
 
@@ -25,7 +26,7 @@ workloads:
     stop: 90s
 
 timeline:
-  # The clock of whoever leads runs at six tenths of its speed, and so does its lease.
+  # The leader's clock runs at 60% speed, which extends its lease.
   - at: 10s
     every: 30s
     until: 70s

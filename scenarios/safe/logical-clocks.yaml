@@ -1,10 +1,10 @@
 name: logical-clocks
-teaches: "clocks 400 ms apart under hybrid logical clocks and vector clocks: no write reversed, none impossible, no paradox"
+teaches: "hybrid logical clocks and vector clocks have no causality violations under 400 ms of skew"
 description: >
-  The clocks of unsafe/logical-clocks, and versions that do not believe them: a hybrid logical clock
-  never stands before what its node has heard of, and vector clocks ask no clock at all. A store is
-  cut off for a while: vector clocks then lack what the other nodes have written, and leap when they
-  hear of it.
+  Hybrid logical clocks and vector clocks preserve causality under skew. The skew is the same as in
+  unsafe/logical-clocks. A hybrid logical clock never falls behind a timestamp that its node has
+  seen, and vector clocks do not use wall time. One store node is also partitioned: its vector
+  clocks show gaps, then jump when it catches up.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -46,7 +46,7 @@ expect:
     comparator: at-least
     value: 390ms
     edge: any
-    comment: the clocks were really apart
+    comment: the injected skew took effect
   - measure: causality-reversed
     comparator: equal
     value: 0
@@ -65,10 +65,10 @@ expect:
     value: 500
     start: 75s
     end: 105s
-    comment: the one that is cut off lacks what the others write
+    comment: the partitioned node misses the other nodes' writes
   - measure: vector-clock-jumps
     comparator: at-least
     value: 1
     start: 75s
-    comment: it hears of all of it at once
+    comment: the node catches up after the partition
   - invariant: acknowledged-writes

@@ -1,8 +1,9 @@
 name: promoted-minority
-teaches: "two of five members are to be promoted: etcd refuses, and nothing is lost"
+teaches: "promoting two of five members is refused, and no data is lost"
 description: >
-  A partition cuts two of five members off. The majority goes on; an operator who does not know that
-  wants to promote the two, without force. They are no quorum, and stay what they are.
+  Promoting an etcd minority without --force is refused. Two of five members are partitioned. An
+  operator, unaware that the majority is still serving, tries to promote them. They have no quorum,
+  so nothing changes.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 

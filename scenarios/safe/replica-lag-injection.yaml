@@ -1,9 +1,9 @@
 name: replica-lag-injection-safe
-teaches: "sessions that wait for their position read their own writes, however late the replicas"
+teaches: "sessions that wait for their replication position read their own writes despite lag"
 description: >
-  The same lag, and sessions that say with each read how far they have seen. The replica waits until
-  it is as far (WAIT_FOR_EXECUTED_GTID_SET): nothing is missed, and what it costs is up to ten
-  seconds for a read that follows a write.
+  Waiting for a GTID preserves read-your-writes on lagging replicas. The lag is the same as in
+  replica-lag-injection. Each read carries the session's position, and the replica waits to reach it
+  (WAIT_FOR_EXECUTED_GTID_SET). A read after a write can take up to ten seconds.
 start: 2026-11-01T09:00:00Z
 duration: 150s
 
@@ -45,13 +45,13 @@ expect:
     value: 9500ms
     start: 30s
     end: 100s
-    comment: the replicas are as late as in the twin
+    comment: the same lag as in replica-lag-injection
   - measure: read-p99
     comparator: at-least
     value: 5s
     start: 40s
     end: 90s
-    comment: reads pay for what they are promised
+    comment: consistency costs read latency
   - measure: read-p99
     comparator: at-most
     value: 200ms

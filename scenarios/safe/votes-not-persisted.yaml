@@ -1,8 +1,8 @@
 name: votes-not-persisted-safe
-teaches: "nodes that keep their votes on disk never elect two leaders in a term"
+teaches: "members that persist their votes never elect two leaders in a term"
 description: >
-  The same failures of power with votes that are on disk before they are given: whoever voted in a
-  term does not vote in it again.
+  Persisted votes prevent two leaders in one term. The crashes are the same as in
+  unsafe/votes-not-persisted, but members write each vote to disk before sending it.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -12,7 +12,7 @@ topology:
     - { role: client, count: 1 }
 
 links:
-  # Far enough apart that a vote is old before the first entry of its leader arrives.
+  # The latency leaves a window between a vote and the new leader's first entry.
   default: { latency: { mean: 150ms, jitter: 20ms } }
   clients: { latency: 5ms }
 

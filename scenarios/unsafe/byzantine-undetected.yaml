@@ -1,9 +1,9 @@
 name: byzantine-undetected
-teaches: "one store lies and nobody compares what replicas say: some seed reads what nobody wrote, and read repair spreads it"
+teaches: "without Byzantine detection, clients read corrupted values in some seeds, and read repair spreads them"
 description: >
-  The liar of byzantine-node among stores that believe whatever they are told. A lie under the
-  newest timestamp wins the merge of a read, goes to the client, and read repair carries it to the
-  honest replicas.
+  Without Byzantine detection, corrupted values reach clients and replicas. The fault is the same as
+  in byzantine-node. A corrupted value with the newest timestamp wins the read, and read repair
+  copies it to healthy replicas.
 duration: 2m
 
 topology:
@@ -41,8 +41,8 @@ expect:
   - invariant: phantom-writes
     verdict: violated
     in: some-seed
-    comment: a client read a lie
-  # What a lie does to writes that are spread by read repair differs from seed to seed.
+    comment: a client read a corrupted value
+  # Whether read repair overwrites acknowledged writes depends on the seed.
   - { invariant: acknowledged-writes, verdict: open }
   - { measure: byzantine-accusations, comparator: equal, value: 0 }
   - { measure: quarantined-nodes, comparator: equal, value: 0 }

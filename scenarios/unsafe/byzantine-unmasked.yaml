@@ -1,10 +1,10 @@
 name: byzantine-unmasked
-teaches: "what only the liar knows of is believed until it is convicted: some seed reads what nobody wrote"
+teaches: "without masking quorums, clients read corrupted values in some seeds before the Byzantine node is quarantined"
 description: >
-  Replicas compare what they say of each write, and liars are convicted; but a write that is under way
-  may have reached nobody but the liar, and where one answer alone knows of a write, nothing
-  contradicts what it makes of it. Few keys, many writes and slow links make that likely. With
-  masking: 1, as in safe/byzantine-unmasked, nobody reads a lie.
+  Without masking quorums, clients can read a Byzantine node's values. Detection is enabled, but an
+  in-flight write may have reached only the Byzantine node, so no replica can contradict it. Few
+  keys, frequent writes and slow links make this likely. Compare safe/byzantine-unmasked, which sets
+  masking: 1.
 duration: 60s
 
 topology:
@@ -17,7 +17,7 @@ links:
     latency: { mean: 20ms, jitter: 10ms, distribution: normal }
 
 store:
-  byzantine: { masking: 0 } # the one promise that is taken away
+  byzantine: { masking: 0 } # the only difference from the safe variant
   keyspaces:
     - { name: carts, versioning: vector-clock, replicas: 3, writeQuorum: 2, readQuorum: 2 }
     - { name: stock, versioning: hlc, replicas: 3, writeQuorum: 2, readQuorum: 2 }
@@ -46,6 +46,6 @@ expect:
   - invariant: phantom-writes
     verdict: violated
     in: some-seed
-    comment: a client read a lie
+    comment: a client read a corrupted value
   - { measure: false-accusations, comparator: equal, value: 0 }
   - { measure: quarantined-nodes, comparator: at-most, value: 1 }

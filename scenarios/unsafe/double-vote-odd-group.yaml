@@ -1,10 +1,10 @@
 name: double-vote-odd-group
-teaches: "five members compare votes: one liar still makes two leaders of a term in some seed; they hear from each other and resign, and the liar is removed within 30 s"
+teaches: "with five members, a double vote elects two leaders in some seeds; they step down, and the Byzantine member is removed within 30 s"
 description: >
-  The same five members as in double-vote-undetected, which compare votes now. Evidence comes after the
-  act: when two majorities share nobody but the liar there are two leaders before anybody can know.
-  What can be promised is that it does not last: a leader that hears another one of its own term
-  resigns, and whoever leads next has the liar removed.
+  A double vote briefly elects two leaders in a five-member cluster. Unlike in
+  double-vote-undetected, members compare votes, but only after the election. If two majorities
+  share only the Byzantine member, both candidates win. A leader that hears from another in its own
+  term steps down, and the next leader removes the Byzantine member.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -16,7 +16,7 @@ topology:
 consensus: { preVote: false, voteEvidence: true }
 
 links:
-  # A request for votes takes longer than a tick, so that others campaign before it has arrived.
+  # A vote request takes longer than a tick, so other members campaign before it arrives.
   default: { latency: { mean: 150ms, jitter: 20ms } }
   clients: { latency: 5ms }
 
@@ -42,11 +42,11 @@ expect:
   - invariant: one-leader-per-term
     verdict: violated
     in: some-seed
-    comment: both leaders have the liar's vote
+    comment: the Byzantine member voted for both leaders
   - { measure: quarantine-time, comparator: at-most, value: 30s }
   - { measure: false-accusations, comparator: equal, value: 0 }
-  - { measure: leaders, comparator: equal, value: 1, comment: nobody leads beside another one }
-  # What two leaders of a term do to the log differs from seed to seed.
+  - { measure: leaders, comparator: equal, value: 1, comment: one leader at the end }
+  # The effect of two leaders on the log depends on the seed.
   - { invariant: log-matching, verdict: open }
   - { invariant: committed-agreement, verdict: open }
   - { invariant: commit-monotone, verdict: open }

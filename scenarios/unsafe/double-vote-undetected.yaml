@@ -1,10 +1,9 @@
 name: double-vote-undetected
-teaches: "one of five members votes twice in a term and nobody compares votes, as in every etcd: some seed has two leaders in a term"
+teaches: "without vote comparison, as in etcd, a double vote elects two leaders in a term in some seeds"
 description: >
-  The liar of double-vote among five members that take every vote for an honest one, as etcd does. Two
-  majorities of five may have no more than one member in common. If that one votes for both
-  candidates there are two leaders in a term, neither of which notices the other: in its own term a
-  leader takes no notice of another one's messages.
+  An undetected double vote elects two leaders in one term. As in etcd, the five members trust every
+  vote. Two majorities can share a single member; if it votes for both candidates, both win. Neither
+  steps down, because a leader ignores another leader's messages in its own term.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -16,7 +15,7 @@ topology:
 consensus: { preVote: false }
 
 links:
-  # A request for votes takes longer than a tick, so that others campaign before it has arrived.
+  # A vote request takes longer than a tick, so other members campaign before it arrives.
   default: { latency: { mean: 150ms, jitter: 20ms } }
   clients: { latency: 5ms }
 
@@ -42,10 +41,10 @@ expect:
   - invariant: one-leader-per-term
     verdict: violated
     in: some-seed
-    comment: both leaders have the liar's vote
+    comment: the Byzantine member voted for both leaders
   - { measure: byzantine-accusations, comparator: equal, value: 0 }
   - { measure: quarantined-nodes, comparator: equal, value: 0 }
-  # What two leaders of a term do to the log differs from seed to seed.
+  # The effect of two leaders on the log depends on the seed.
   - { invariant: log-matching, verdict: open }
   - { invariant: committed-agreement, verdict: open }
   - { invariant: commit-monotone, verdict: open }

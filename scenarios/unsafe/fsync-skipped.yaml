@@ -1,9 +1,9 @@
 name: fsync-skipped
-teaches: "nodes say \"on disk\" too early, and the power fails: some seed loses acknowledged writes"
+teaches: "acknowledging before fsync loses writes in a power failure in some seeds"
 description: >
-  Nodes say that an entry is on disk when it is on its way there. The power of all fails at once:
-  what was acknowledged in the last seconds is on no disk, and the cluster starts again without
-  it.
+  Skipping fsync loses acknowledged writes in a power failure. Members acknowledge entries before
+  they reach the disk. All lose power at once, and the cluster restarts without the last seconds of
+  writes.
 start: 2026-11-01T09:00:00Z
 duration: 90s
 
@@ -34,8 +34,8 @@ expect:
   - invariant: acknowledged-writes
     verdict: violated
     in: some-seed
-    comment: acknowledged, and on no disk
-  # What is forgotten is forgotten for every other promise too.
+    comment: acknowledged but never persisted
+  # Losing persisted state can violate any of the other invariants.
   - { invariant: linearizability, verdict: open }
   - { invariant: one-leader-per-term, verdict: open }
   - { invariant: log-matching, verdict: open }

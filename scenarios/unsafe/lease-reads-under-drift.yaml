@@ -1,9 +1,9 @@
 name: lease-reads-under-drift
-teaches: "a leader with a slow clock answers from its lease while another leads: some seed reads the past"
+teaches: "a replaced leader with a slow clock serves stale reads under its lease in some seeds"
 description: >
-  A leader answers reads from its lease and trusts its clock to say how long that lasts. The clock
-  runs slow, the leader is cut off from its followers but not from its clients: the others elect a
-  new leader and write, while the old one still answers what it knew.
+  Lease-based reads return stale data when the leader's clock runs slow. The leader is partitioned
+  from its followers but not from clients. The majority elects a new leader and accepts writes while
+  the old one still serves reads under its lease.
 start: 2026-11-01T09:00:00Z
 duration: 100s
 
@@ -29,7 +29,7 @@ workloads:
     stop: 90s
 
 timeline:
-  # The clock of whoever leads runs at six tenths of its speed, and so does its lease.
+  # The leader's clock runs at 60% speed, which extends its lease.
   - at: 10s
     every: 30s
     until: 70s
@@ -43,4 +43,4 @@ expect:
   - invariant: linearizability
     verdict: violated
     in: some-seed
-    comment: a read from a lease that had run out by every other clock
+    comment: a read was served under an expired lease

@@ -1,10 +1,9 @@
 name: logical-clocks
-teaches: "last write wins by clocks that are 400 ms apart: writes reversed, uses before their creation, replies without what they reply to"
+teaches: "last-write-wins under 400 ms of clock skew reorders writes and exposes effects before their causes"
 description: >
-  What a logical clock inspector finds where versions are readings of wall clocks. A third of the
-  clocks is set 400 ms ahead. Sessions go from node to node: what they write through a slow clock
-  stands before what they had seen or written through a fast one, deletions come before what they
-  delete, and somebody reads an effect and not its cause. Every write was acknowledged.
+  Last-write-wins violates causality under 400 ms of clock skew. One of three clocks is ahead, and
+  sessions move between nodes. Writes are ordered before the writes they depend on, deletes before
+  the matching creates, and clients read effects without their causes. Every write is acknowledged.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -35,21 +34,21 @@ expect:
     comparator: equal
     value: 0
     end: 20s
-    comment: as long as the clocks agree
+    comment: no violations while the clocks agree
   - measure: causality-reversed
     comparator: at-least
     value: 50
-    comment: B knew A, and its version stands before A's
+    comment: write B depends on A but is ordered before it
   - measure: causality-impossible
     comparator: at-least
     value: 10
-    comment: a deletion before the creation of what it deletes
+    comment: a delete is ordered before the matching create
   - measure: causality-paradox
     comparator: at-least
     value: 1
-    comment: a reply without what it replies to
+    comment: an effect is visible without its cause
   - invariant: causality
     verdict: violated
   - invariant: acknowledged-writes
     verdict: open
-    comment: what lies under an older version with a later timestamp
+    comment: an older write with a later timestamp can shadow a newer one

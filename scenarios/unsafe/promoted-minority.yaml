@@ -1,9 +1,10 @@
 name: promoted-minority
-teaches: "two of five members are started as a new cluster by force: two leaders for good, acknowledged writes that the other side has not"
+teaches: "forcing two of five members into a new cluster leaves two leaders with diverging acknowledged writes"
 description: >
-  A partition cuts two of five members off. The majority goes on; an operator who does not know that
-  starts the two as a new cluster (etcd --force-new-cluster). Both acknowledge writes of the same
-  keys, and go on doing so when the network has long healed.
+  Force-promoting an etcd minority causes permanent split brain. Two of five members are
+  partitioned. An operator, unaware that the majority is still serving, restarts them as a new
+  cluster (etcd --force-new-cluster). Both clusters acknowledge writes to the same keys, even after
+  the network heals.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -40,8 +41,8 @@ expect:
   - measure: split-brain-time
     comparator: at-least
     value: 60s
-    comment: the network heals, the clusters do not
-  # What two clusters of the same members do to the rest of Raft's promises differs from seed to seed.
+    comment: split brain persists after the network heals
+  # With two clusters, the remaining Raft invariants depend on the seed.
   - { invariant: leader-completeness, verdict: open }
   - { invariant: one-leader-per-term, verdict: open }
   - { invariant: log-matching, verdict: open }

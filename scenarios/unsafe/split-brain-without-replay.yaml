@@ -1,8 +1,8 @@
 name: split-brain-without-replay
-teaches: "the split-brain runbook without its fifth step: the minority's members rejoin, and its acknowledged writes are gone"
+teaches: "skipping WAL replay in the split-brain runbook loses the minority's acknowledged writes"
 description: >
-  The drill of split-brain-runbook, in which nobody asks again for what the minority's WAL holds
-  before its members are given the leader's data.
+  Split-brain recovery without WAL replay loses acknowledged writes. Operators proceed as in
+  split-brain-runbook, but overwrite the minority's data without first replaying its WAL.
 start: 2026-11-01T09:00:00Z
 duration: 4m
 
@@ -27,7 +27,7 @@ workloads:
     mix: { linearizable: 40, write: 60 }
     route: nearest-region
     stop: 200s
-  # The far coast opens while it is cut off: nothing of it is under way when the cable breaks.
+  # Starts during the partition, so none of its requests is in flight when the link fails.
   - name: east
     target: consensus
     region: us-east
@@ -37,7 +37,7 @@ workloads:
     route: nearest-region
     start: 40s
     stop: 105s
-  # Reads what the far coast wrote, once all is over.
+  # Reads the keys written in us-east after recovery.
   - name: audit
     target: consensus
     region: us-east
@@ -76,7 +76,7 @@ expect:
   - event: fault-refused
     comparator: equal
     value: 1
-    comment: etcd does not take two of five for a cluster
+    comment: two of five members are not a quorum
   - invariant: committed-agreement
     verdict: violated
     comment: two clusters have each committed entries at the same indexes
@@ -88,13 +88,13 @@ expect:
     comparator: at-least
     value: 100
     end: 90s
-    comment: the far coast is told that its writes are safe
+    comment: the minority acknowledges writes
   - measure: leaders-at-once
     comparator: equal
     value: 2
     start: 95s
     end: 110s
-    comment: mending the cable mends nothing
+    comment: split brain persists after the network heals
   - measure: writes-frozen
     comparator: at-least
     value: 100
@@ -108,13 +108,13 @@ expect:
     comment: promoting the majority has stopped the other side
   - invariant: acknowledged-writes
     verdict: violated
-    comment: what the far coast was told to be safe is gone with its data
+    comment: the minority's acknowledged writes were overwritten
   - invariant: linearizability
     verdict: violated
   - measure: acknowledged-writes-lost
     comparator: at-least
     value: 100
-  # What two clusters of the same members do to the rest of Raft's promises differs from seed to seed.
+  # With two clusters, the remaining Raft invariants depend on the seed.
   - { invariant: leader-completeness, verdict: open }
   - { invariant: one-leader-per-term, verdict: open }
   - { invariant: log-matching, verdict: open }

@@ -1,9 +1,9 @@
 name: version-skew-injection-no-beacons
-teaches: "the same deploy where nobody tells the old nodes: versions stay mixed, hashes never agree, replicas stay behind"
+teaches: "without version beacons, versions stay mixed, hashes disagree and old replicas stay stale"
 description: >
-  Three of six stores get a release that hashes and encodes rows in its own way, and the deploy ends
-  there: nothing spreads it. Long after the last write state hashes would still differ, anti-entropy
-  still sends rows that are there already, and the old nodes still lack what they cannot read.
+  Without version beacons, incompatible releases never converge. Three of six store nodes get a
+  release that hashes and encodes rows differently. Long after the last write, state hashes still
+  differ, anti-entropy resends identical rows, and old nodes lack the rows that they cannot decode.
 start: 2026-11-01T09:00:00Z
 duration: 4m
 
@@ -35,7 +35,7 @@ expect:
   - measure: versions
     comparator: equal
     value: 2
-    comment: for ever
+    comment: the versions never converge
   - measure: version-convergence-time
     comparator: more-than
     value: 1h
@@ -51,5 +51,5 @@ expect:
   - measure: divergent-keys
     comparator: more-than
     value: 0
-    comment: old replicas cannot read what new ones would mend them with
+    comment: old replicas cannot decode repairs from new ones
   - invariant: acknowledged-writes

@@ -1,9 +1,9 @@
 name: votes-not-persisted
-teaches: "nodes forget at a crash for whom they voted: some seed has two leaders in a term"
+teaches: "members that lose their votes in a crash elect two leaders in a term in some seeds"
 description: >
-  Nodes keep their votes in memory. The leader dies, a new one is elected, and before its first
-  entry has reached anybody the power fails. When it is back nobody remembers the vote, and the
-  same term gets a second leader.
+  Votes kept only in memory allow two leaders in one term. The leader crashes and a new one is
+  elected. All members crash before its first entry arrives. They restart without their votes and
+  elect a second leader in the same term.
 start: 2026-11-01T09:00:00Z
 duration: 2m
 
@@ -16,7 +16,7 @@ consensus:
   unsafe: { votesNotPersisted: true }
 
 links:
-  # Far enough apart that a vote is old before the first entry of its leader arrives.
+  # The latency leaves a window between a vote and the new leader's first entry.
   default: { latency: { mean: 150ms, jitter: 20ms } }
   clients: { latency: 5ms }
 
@@ -42,7 +42,7 @@ expect:
     verdict: violated
     in: some-seed
     comment: a node voted twice in a term
-  # What two leaders of a term do to the log differs from seed to seed.
+  # The effect of two leaders on the log depends on the seed.
   - { invariant: log-matching, verdict: open }
   - { invariant: committed-agreement, verdict: open }
   - { invariant: commit-monotone, verdict: open }
