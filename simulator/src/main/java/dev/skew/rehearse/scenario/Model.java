@@ -88,6 +88,22 @@ public enum Model {
 
   /** The built-in alert rules. Auto-remediation follows them, so they affect the history. */
   public List<RuleGroup> rules() {
+    return switch (this) {
+      case V1 -> RulesV1.GROUPS;
+      case V2 -> RulesV2.GROUPS;
+    };
+  }
+
+  /** Holder classes parse the rules once, on first use. */
+  private static final class RulesV1 {
+    static final List<RuleGroup> GROUPS = V1.parseRules();
+  }
+
+  private static final class RulesV2 {
+    static final List<RuleGroup> GROUPS = V2.parseRules();
+  }
+
+  private List<RuleGroup> parseRules() {
     return RulePack.standardPacks().stream()
         .flatMap(pack -> pack.groups(ruleDirectory).stream())
         .toList();

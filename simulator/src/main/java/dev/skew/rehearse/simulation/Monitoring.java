@@ -27,6 +27,7 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts.Server;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -45,30 +46,45 @@ public final class Monitoring implements RunListener {
   private final RuleSetup setup;
   private final List<RuleGroup> groups;
   private final RuleEngine rules;
-  private final Consumer<AlertTransition> pager;
+  private final long runSeed;
+  private final List<Consumer<AlertTransition>> subscribers = new ArrayList<>();
   private final List<AlertTransition> transitions = new ArrayList<>();
   private List<ScrapeTarget> targets = List.of();
 
   /** A monitoring system for the run of this request, with these rules. */
   public Monitoring(RunRequest request, List<RuleGroup> groups) {
-    this(request, groups, transition -> {});
-  }
-
-  /**
-   * The same, with somebody who is told of each alert that changes its state, when it does.
-   *
-   * @param pager must not act on the run at once, but by its queue
-   */
-  Monitoring(RunRequest request, List<RuleGroup> groups, Consumer<AlertTransition> pager) {
-    this.pager = pager;
+    this.runSeed = request.seed();
     this.groups = List.copyOf(groups);
     this.dates = new RunDates(request.scenario().start().toEpochMilli());
     Seed seed = new Seed(request.seed()).fork("monitoring", "phases");
     this.scrapes = ScrapeSettings.DEFAULT.withOffsetSeed(seed.value());
     this.scraper = new Scraper(store, scrapes, dates.startMillis());
-    PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
+    PromqlEngine engine = newEngine();
     this.setup = new RuleSetup(engine, store, store::offer, Phases.spread(seed), Server.NAMELESS);
     this.rules = new RuleEngine(groups, setup, dates.startMillis());
+  }
+
+  static PromqlEngine newEngine() {
+    return new PromqlEngine(PromqlOptions.of(Mode.V3));
+  }
+
+  /** Reports each change of an alert's state. A subscriber may act only through the event queue. */
+  void subscribe(Consumer<AlertTransition> subscriber) {
+    subscribers.add(subscriber);
+  }
+
+  /** Whether a new instance for this request and these rules would observe the same. */
+  boolean isEquivalentTo(RunRequest request, List<RuleGroup> otherGroups) {
+    return runSeed == request.seed()
+        && dates.startMillis() == request.scenario().start().toEpochMilli()
+        && groups.equals(otherGroups);
+  }
+
+  /** The instance whose rules an onlooker evaluates, if any. */
+  static Optional<Monitoring> drivenBy(Onlooker onlooker) {
+    return onlooker instanceof Evaluations evaluations
+        ? Optional.of(evaluations.owner())
+        : Optional.empty();
   }
 
   @Override
@@ -188,6 +204,10 @@ public final class Monitoring implements RunListener {
 
     private long transitionBytes;
 
+    Monitoring owner() {
+      return Monitoring.this;
+    }
+
     @Override
     public long nextNanos() {
       long nextMillis = rules.nextEvaluationMillis();
@@ -199,7 +219,7 @@ public final class Monitoring implements RunListener {
       List<AlertTransition> changed = rules.evaluate(millisAt(atNanos));
       transitions.addAll(changed);
       changed.forEach(each -> transitionBytes += bytesOf(each));
-      changed.forEach(pager);
+      subscribers.forEach(changed::forEach);
     }
 
     @Override

@@ -7,8 +7,8 @@ import dev.skew.world.fault.Nemesis;
 import java.util.List;
 
 /**
- * Carries out what a scenario lets follow its alerts. It has a monitoring system of its own, so
- * that a history is the same whether somebody else watches or not; what it knows is what that sees.
+ * Carries out what a scenario lets follow its alerts. It always uses the model's rules, so that the
+ * history does not depend on the listener.
  */
 final class RemedyDesk {
 
@@ -34,11 +34,10 @@ final class RemedyDesk {
   }
 
   /** Nobody looks where no remedy waits for what is seen. */
-  List<Onlooker> onlookers() {
-    return remedies.isEmpty()
-        ? List.of()
-        : new Monitoring(request, request.scenario().model().rules(), this::onTransition)
-            .onlookers(cluster);
+  void attach(MonitoringPool pool) {
+    if (!remedies.isEmpty()) {
+      pool.withRules(request.scenario().model().rules()).subscribe(this::onTransition);
+    }
   }
 
   private void onTransition(AlertTransition transition) {

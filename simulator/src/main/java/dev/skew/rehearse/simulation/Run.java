@@ -128,11 +128,10 @@ public final class Run implements AutoCloseable {
     this.converging =
         judged.stream().filter(each -> each.target() != Workload.Target.CONSENSUS).toList();
     watch();
-    List<Onlooker> onlookers =
-        new ArrayList<>(new RemedyDesk(request, cluster, nemesis).onlookers());
-    onlookers.addAll(telemetry.onlookers(cluster));
-    onlookers.addAll(listener.onlookers(cluster));
-    this.stops = new Stops(endNanos, observers.edges(), onlookers);
+    MonitoringPool monitoring = new MonitoringPool(request, cluster, listener.onlookers(cluster));
+    new RemedyDesk(request, cluster, nemesis).attach(monitoring);
+    telemetry.attach(monitoring);
+    this.stops = new Stops(endNanos, observers.edges(), monitoring.onlookers());
   }
 
   /**

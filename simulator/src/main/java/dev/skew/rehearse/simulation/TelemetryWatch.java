@@ -13,12 +13,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures what a scenario expects of its monitoring. It has a monitoring system of its own, so
- * that a verdict is the same whether somebody else watches or not.
+ * Measures what a scenario expects of its monitoring. The verdict is the same with and without a
+ * listener that monitors the run.
  */
 final class TelemetryWatch {
 
@@ -29,6 +30,7 @@ final class TelemetryWatch {
   private final Map<String, Integer> begun = new HashMap<>();
   private final Set<String> expected = new HashSet<>(); // never iterated
   private @Nullable Monitoring monitoring;
+  private boolean hasQueries;
 
   /**
    * @param listener whose rules it takes; the shipped ones where there are none
@@ -41,20 +43,20 @@ final class TelemetryWatch {
   }
 
   /** Nobody looks where no meter was asked for. */
-  List<Onlooker> onlookers(Cluster cluster) {
-    Monitoring needed = monitoring;
-    return needed == null ? List.of() : needed.onlookers(cluster);
+  void attach(MonitoringPool pool) {
+    if (hasQueries || !expected.isEmpty()) {
+      monitoring = pool.withRules(rules());
+      monitoring.subscribe(this::onTransition);
+    }
+  }
+
+  private List<RuleGroup> rules() {
+    List<RuleGroup> own = listener.ruleGroups();
+    return own.isEmpty() ? request.scenario().model().rules() : own;
   }
 
   private Monitoring monitoring() {
-    Monitoring known = monitoring;
-    if (known == null) {
-      List<RuleGroup> own = listener.ruleGroups();
-      List<RuleGroup> rules = own.isEmpty() ? request.scenario().model().rules() : own;
-      known = new Monitoring(request, rules, this::onTransition);
-      monitoring = known;
-    }
-    return known;
+    return Objects.requireNonNull(monitoring, "not attached");
   }
 
   private void onTransition(AlertTransition transition) {
@@ -72,7 +74,7 @@ final class TelemetryWatch {
   /** Counts the incidents in which an alert began to fire. */
   Meter incidents(String alert) {
     expected.add(alert);
-    Set<String> known = RulePack.alertNames(monitoring().ruleGroups());
+    Set<String> known = RulePack.alertNames(rules());
     return known.contains(alert)
         ? new IncidentMeter(alert)
         : new Meter() {
@@ -83,7 +85,7 @@ final class TelemetryWatch {
 
           @Override
           public String excuse() {
-            return "no rule has this alert" + Nearest.hint(alert, known);
+            return "no rule defines this alert" + Nearest.hint(alert, known);
           }
         };
   }
@@ -94,27 +96,25 @@ final class TelemetryWatch {
    * @param wanted of every series: one that misses it stands for all
    */
   Meter query(String expression, Condition wanted) {
-    return new QueryMeter(monitoring(), expression, wanted);
+    hasQueries = true;
+    return new QueryMeter(expression, wanted);
   }
 
-  private static final class QueryMeter implements Meter {
-
-    private final Monitoring monitoring;
+  private final class QueryMeter implements Meter {
     private final Expr expression;
     private final Condition wanted;
     private String excuse = "no data";
 
-    QueryMeter(Monitoring monitoring, String expression, Condition wanted) {
-      this.monitoring = monitoring;
-      this.expression = monitoring.engine().parse(expression);
+    QueryMeter(String expression, Condition wanted) {
+      this.expression = Monitoring.newEngine().parse(expression);
       this.wanted = wanted;
     }
 
     @Override
     public double value(long atNanos) {
       try {
-        long atMillis = monitoring.millisAt(atNanos);
-        return shown(monitoring.engine().instant(expression, monitoring.series(), atMillis));
+        long atMillis = monitoring().millisAt(atNanos);
+        return shown(monitoring().engine().instant(expression, monitoring().series(), atMillis));
       } catch (PromqlQueryException e) {
         excuse = String.valueOf(e.getMessage());
         return Double.NaN;

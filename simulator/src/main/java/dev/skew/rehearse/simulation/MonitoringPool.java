@@ -1,0 +1,36 @@
+package dev.skew.rehearse.simulation;
+
+import dev.skew.observe.alert.RuleGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The monitoring systems of one run. Consumers with the same rules share one. */
+final class MonitoringPool {
+  private final RunRequest request;
+  private final Cluster cluster;
+  private final List<Onlooker> onlookers;
+
+  /** Starts with the listener's onlookers, whose monitoring systems are shared too. */
+  MonitoringPool(RunRequest request, Cluster cluster, List<Onlooker> ofListener) {
+    this.request = request;
+    this.cluster = cluster;
+    this.onlookers = new ArrayList<>(ofListener);
+  }
+
+  Monitoring withRules(List<RuleGroup> rules) {
+    for (Onlooker onlooker : onlookers) {
+      Optional<Monitoring> existing = Monitoring.drivenBy(onlooker);
+      if (existing.isPresent() && existing.get().isEquivalentTo(request, rules)) {
+        return existing.get();
+      }
+    }
+    Monitoring created = new Monitoring(request, rules);
+    onlookers.addAll(created.onlookers(cluster));
+    return created;
+  }
+
+  List<Onlooker> onlookers() {
+    return List.copyOf(onlookers);
+  }
+}
