@@ -20,6 +20,7 @@
     <module>visualizer</module>
     <module>simulator</module>
     <module>format.pom.xml</module>
+    <module>simulator/testkit</module>
     <module>scenarios</module>
     <module>benchmarks</module>
   </modules>
@@ -43,6 +44,7 @@
     <pekko-http.version>1.3.0</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <jmustache.version>1.16</jmustache.version>
     <config.version>1.4.9</config.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.14</postgresql.version>
@@ -148,6 +150,11 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-gfm-tables</artifactId>
         <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>
@@ -298,6 +305,10 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-assembly-plugin</artifactId>
+          <version>3.7.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>

@@ -6,6 +6,8 @@ on: [push, pull_request]
 jobs:
   alerts:
     runs-on: ubuntu-latest
+    env:
+      SKEW_CACHE: "off" # a startup cache does not pay off for two commands
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

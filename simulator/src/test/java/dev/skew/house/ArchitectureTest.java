@@ -76,6 +76,7 @@ class ArchitectureTest {
           "rehearse.search",
           "rehearse.maturity",
           "serve.result",
+          "serve.report",
           "serve.journal",
           "serve.prometheus",
           "serve.sandbox",

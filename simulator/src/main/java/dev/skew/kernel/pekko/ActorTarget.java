@@ -29,7 +29,7 @@ final class ActorTarget implements EventTarget {
   @Override
   public void onEvent(@Nullable Object payload) {
     if (payload == null) {
-      throw new IllegalArgumentException("an actor cannot be told null: " + ref.path());
+      throw new IllegalArgumentException("cannot send null to actor " + ref.path());
     }
     Mailbox mailbox = cell.mailbox();
     // Open means: not suspended, not closed, not scheduled; and whatever has messages is scheduled.

@@ -9,7 +9,7 @@ public final class ForeignThreadException extends IllegalStateException {
     super(
         "foreign thread '"
             + thread
-            + "' handed over "
+            + "' submitted "
             + task
             + ", but thread '"
             + owner

@@ -87,13 +87,13 @@ final class Supervision {
             instanceof SupervisorStrategy.Restart restart
         && !restart.unlimitedRestarts()) {
       executor.fail(
-          "actor " + Labels.ofPath(cell.self()) + " is restarted at most so often in a window",
+          "actor " + Labels.ofPath(cell.self()) + " has a restart limit with a time window",
           new UnsupportedOperationException(
               "withLimit("
                   + restart.maxRestarts()
                   + ", "
                   + restart.withinTimeRange()
-                  + ") counts restarts by the machine's clock; use restartWithBackoff(min, max,"
+                  + ") counts restarts by the wall clock; use restartWithBackoff(min, max,"
                   + " randomFactor) with withMaxRestarts and withResetBackoffAfter, which count in"
                   + " virtual time"));
     }

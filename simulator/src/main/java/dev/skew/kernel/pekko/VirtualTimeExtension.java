@@ -125,6 +125,6 @@ public final class VirtualTimeExtension
   }
 
   private World world() {
-    return Objects.requireNonNull(world, "virtual time runs inside a test only");
+    return Objects.requireNonNull(world, "virtual time is available only inside a test");
   }
 }

@@ -42,8 +42,9 @@ record Console(
     return columns > 0;
   }
 
-  /** Truncates a line that would wrap on the terminal. */
-  String fit(String line) {
+  /** Makes text one line, truncated if it would wrap on the terminal. */
+  String fit(String text) {
+    String line = text.replaceAll("\\p{Cc}", " ");
     return isTerminal() && line.length() > columns ? line.substring(0, columns - 1) + "…" : line;
   }
 

@@ -12,6 +12,7 @@ import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.rehearse.whatif.MeasureDifference.Change;
 import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.serve.cli.Console.Paint;
+import dev.skew.serve.report.ReportText;
 import dev.skew.serve.result.Words;
 import java.io.PrintStream;
 import java.util.Collections;
@@ -124,7 +125,7 @@ final class ForkText {
   private String verdict(Report report) {
     boolean passed = report.verdict() == Report.Verdict.PASSED;
     return (passed ? console.paint(Paint.GOOD, "passed") : console.paint(Paint.WORST, "FAILED"))
-        + TextResults.reasons(report);
+        + ReportText.reasons(report);
   }
 
   /** What somebody takes away who reads one line. */

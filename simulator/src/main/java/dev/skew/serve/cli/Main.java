@@ -80,7 +80,7 @@ public final class Main {
             Wiring::parse,
             Wiring::study,
             version(),
-            System.getProperty("skew.program", "skew"),
+            Words.quoted(System.getProperty("skew.program", "skew")),
             System::nanoTime);
 
     int exitCode = new Main(services, console).run(arguments);
@@ -146,7 +146,9 @@ public final class Main {
   private int badUsage(ParameterException e, String... arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     console.err().println(e.getMessage());
-    console.err().println("Try: " + command.replaceFirst("skew", services.program()) + " --help");
+    console
+        .err()
+        .println("Try: " + services.program() + command.substring("skew".length()) + " --help");
     return ExitCode.BAD_INPUT;
   }
 

@@ -1,15 +1,22 @@
 package dev.skew.serve.cli;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.report.RunPage;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.SweepSummary;
 import dev.skew.serve.result.Words;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -76,6 +83,17 @@ final class RunCommand implements Callable<Integer> {
           "Stop at this virtual time, such as 90s or 5m (default: the end of the scenario).")
   private @Nullable Until until;
 
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write a self-contained HTML report of a single run, with charts.")
+  private @Nullable Path report;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "Print the full report on a terminal, instead of the summary.")
+  private boolean verbose;
+
   @Mixin private ModelOption model = new ModelOption();
 
   @Mixin private Watching watching = new Watching();
@@ -112,12 +130,21 @@ final class RunCommand implements Callable<Integer> {
     if (range == null) {
       return runOne(readScenario());
     }
-    String ofOneRun = trace != null ? "--trace" : record != null ? "--record" : watching.option();
+    String ofOneRun = outputs().keySet().stream().findFirst().orElse(watching.option());
     if (!ofOneRun.isEmpty()) {
       throw new BadInputException(
           ofOneRun + " requires a single run; use --seed instead of --seeds");
     }
     return sweep(readScenario(), range);
+  }
+
+  /** The output files of a single run, by option. */
+  private Map<String, Path> outputs() {
+    Map<String, Path> outputs = new LinkedHashMap<>();
+    Optional.ofNullable(trace).ifPresent(file -> outputs.put("--trace", file));
+    Optional.ofNullable(record).ifPresent(file -> outputs.put("--record", file));
+    Optional.ofNullable(report).ifPresent(file -> outputs.put("--report", file));
+    return outputs;
   }
 
   private ScenarioFile readScenario() throws BadInputException {
@@ -137,6 +164,12 @@ final class RunCommand implements Callable<Integer> {
     RunRequest request = request(file, seeds.one);
     Optional<Monitoring> monitoring = watching.of(request);
     RunListener judging = watching.judging(file.scenario());
+    boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
+    Optional<RunOverview> overview =
+        isSummary || report != null
+            ? Optional.of(watching.overview(request, monitoring, judging))
+            : Optional.empty();
+    RunFiles.requireWritable(file.file(), outputs());
     RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.ofNullable(record));
     FinishedRun run;
     try (files) {
@@ -145,6 +178,7 @@ final class RunCommand implements Callable<Integer> {
       List<RunListener> listeners =
           files.and(new RunProgress(console, durationNanos, services.wallNanos()));
       monitoring.ifPresent(listeners::add);
+      overview.ifPresent(listeners::add);
       listeners.add(judging);
       run = finished(request, new Listeners(listeners));
       files.end();
@@ -154,8 +188,43 @@ final class RunCommand implements Callable<Integer> {
       run = watching.seenBy(monitoring.get(), run);
       watching.keep(monitoring.get(), run.report().scenario(), seeds.one, console);
     }
-    format.results(console, "").single(run);
+    if (isSummary) {
+      summarize(run, overview.orElseThrow());
+    } else {
+      format.results(console, "").single(run);
+    }
+    if (report != null) {
+      Files.writeString(
+          report,
+          RunPage.render(
+              run.report(),
+              file.scenario().description(),
+              overview.orElseThrow(),
+              replayCommand() + " " + seeds.one));
+      console.err().println("report written to " + report);
+    }
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private void summarize(FinishedRun run, RunOverview overview) {
+    if (!run.alerts().episodes().isEmpty()) {
+      new TextResults(console, "").alerts(run.alerts());
+      console.out().println();
+    }
+    String again = replayCommand() + " " + seeds.one;
+    List<String> steps = new ArrayList<>(List.of(again + " --verbose"));
+    if (report == null) {
+      steps.add(again + " --report report.html");
+    }
+    long seconds = overview.incidentNanos(run.report().virtualNanos()) / SimTime.SECOND;
+    if (seconds > 0) {
+      String source =
+          " --scenario %s%s --seed %d --at %ds"
+              .formatted(Words.quoted(scenario.toString()), model.argument(), seeds.one, seconds);
+      steps.add(services.program() + " dashboard truth-health" + source);
+      steps.add(services.program() + " shell" + source);
+    }
+    new RunSummary(console, run, overview).print(steps);
   }
 
   private int sweep(ScenarioFile file, SeedRange range)
@@ -199,7 +268,7 @@ final class RunCommand implements Callable<Integer> {
         + " run "
         + Words.quoted(scenario.toString())
         + model.argument()
-        + watching.judges()
+        + watching.arguments()
         + (until == null ? "" : " --until " + until)
         + " --seed";
   }

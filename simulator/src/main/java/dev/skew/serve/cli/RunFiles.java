@@ -10,8 +10,11 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +31,33 @@ final class RunFiles implements Closeable {
     this.recording = recordingOut == null ? null : new RecordingWriter(recordingOut);
   }
 
-  static RunFiles open(Optional<Path> trace, Optional<Path> record) throws BadInputException {
-    if (trace.isPresent() && record.isPresent() && isSame(trace.get(), record.get())) {
-      throw new BadInputException(
-          "--trace and --record name the same file; use two different files");
+  /**
+   * Rejects outputs, given by option, that cannot be created or would overwrite another file of the
+   * run.
+   */
+  static void requireWritable(Path scenario, Map<String, Path> outputs) throws BadInputException {
+    Map<Path, String> users = new HashMap<>();
+    users.put(scenario.toAbsolutePath().normalize(), "SCENARIO");
+    for (Map.Entry<String, Path> output : outputs.entrySet()) {
+      String other = users.put(output.getValue().toAbsolutePath().normalize(), output.getKey());
+      if (other != null) {
+        throw new BadInputException(
+            other + " and " + output.getKey() + " name the same file; use two different files");
+      }
     }
+    for (Path file : outputs.values()) {
+      if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+        continue; // Closing a named pipe would end its reader.
+      }
+      try {
+        Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+      } catch (IOException e) {
+        throw cannotWrite(file, e);
+      }
+    }
+  }
+
+  static RunFiles open(Optional<Path> trace, Optional<Path> record) throws BadInputException {
     return new RunFiles(
         trace.isPresent() ? openTrace(trace.get()) : null,
         record.isPresent() ? openRecording(record.get()) : null);
@@ -82,10 +107,6 @@ final class RunFiles implements Closeable {
     if (recordingOut != null) {
       recordingOut.close();
     }
-  }
-
-  private static boolean isSame(Path one, Path other) {
-    return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
   }
 
   private static TraceFile openTrace(Path file) throws BadInputException {

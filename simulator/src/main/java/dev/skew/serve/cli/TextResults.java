@@ -12,15 +12,14 @@ import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
-import dev.skew.rehearse.simulation.Sentences;
 import dev.skew.serve.cli.Console.Paint;
+import dev.skew.serve.report.ReportText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.result.Results;
 import dev.skew.serve.result.SweepSummary;
 import dev.skew.serve.result.Words;
 import java.io.PrintStream;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class TextResults implements Results {
     alerts(run.alerts());
     violations(report);
     expectations(report.expectations());
-    measures(report.measures());
+    measures(ReportText.measures(report));
     criteria(report.criteria());
     verdict(run);
     out.flush();
@@ -68,7 +67,7 @@ final class TextResults implements Results {
     console.clearLive();
     out.printf(
         "seed %-6d %s  trace hash %s%s%n",
-        report.seed(), verdictWord(report), report.traceHash(), reasons(report));
+        report.seed(), verdictWord(report), report.traceHash(), ReportText.reasons(report));
     out.flush();
   }
 
@@ -140,7 +139,7 @@ final class TextResults implements Results {
         });
   }
 
-  private void alerts(AlertHistory alerts) {
+  void alerts(AlertHistory alerts) {
     if (alerts.episodes().isEmpty()) {
       return;
     }
@@ -235,33 +234,26 @@ final class TextResults implements Results {
     for (Criterion criterion : criteria) {
       out.printf(
           "  %s  %-" + width + "s  %s%n",
-          switch (criterion.judgement()) {
-            case MET -> console.paint(Paint.GOOD, "met    ");
-            case NOT_MET -> console.paint(Paint.BAD, "NOT MET");
-            case NOT_APPLICABLE -> console.paint(Paint.FAINT, "n/a    ");
-          },
+          status(
+              ReportText.status(criterion),
+              criterion.judgement() == Judgement.MET,
+              criterion.judgement() == Judgement.NOT_MET),
           criterion.title(),
           criterion.detail());
     }
   }
 
-  private void measures(Map<String, Number> measures) {
+  private void measures(Map<String, String> measures) {
     if (measures.isEmpty()) {
       return;
     }
     out.println();
     out.println("Measurements (whole run, all workloads)");
-    Map<String, Number> shown = new LinkedHashMap<>(measures);
-    shown.entrySet().removeIf(TextResults::isFreeOfViolations);
-    int width = shown.keySet().stream().mapToInt(String::length).max().orElse(0);
-    shown.forEach(
-        (name, value) ->
-            out.printf("  %-" + width + "s  %s%n", name, Sentences.amount(name, value)));
-  }
-
-  /** A checker that found nothing: said by the verdict, and a dozen times more in JSON. */
-  private static boolean isFreeOfViolations(Map.Entry<String, Number> measure) {
-    return measure.getKey().endsWith("-violations") && measure.getValue().doubleValue() == 0;
+    int width = measures.keySet().stream().mapToInt(String::length).max().orElse(0);
+    measures.forEach((name, value) -> out.printf("  %-" + width + "s  %s%n", name, value));
+    if (measures.keySet().stream().anyMatch(name -> name.endsWith("-violations"))) {
+      out.println("  Violation counts include systems and guarantees that no expectation covers.");
+    }
   }
 
   private void verdict(FinishedRun run) {
@@ -269,7 +261,7 @@ final class TextResults implements Results {
     double virtualSeconds = report.virtualNanos() / 1e9;
     double wallSeconds = Math.max(run.wallNanos() / 1e9, 1e-9);
     out.println();
-    out.println(verdictWord(report) + reasons(report));
+    out.println(verdictWord(report) + ReportText.reasons(report));
     out.printf("seed %d, trace hash %s%n", report.seed(), report.traceHash());
     out.printf(
         Locale.ROOT,
@@ -281,44 +273,20 @@ final class TextResults implements Results {
   }
 
   private String metWord(ExpectationResult expectation) {
-    if (expectation.scope() == Scope.NO_SEED) {
-      return console.paint(Paint.FAINT, "skipped");
-    }
-    if (expectation.met()) {
-      return console.paint(Paint.GOOD, "met    ");
-    }
-    return expectation.scope() == Scope.SOME_SEED
-        ? console.paint(Paint.FAINT, "not hit")
-        : console.paint(Paint.BAD, "NOT MET");
+    return status(
+        ReportText.status(expectation),
+        expectation.met() && expectation.scope() != Scope.NO_SEED,
+        expectation.failsTheRun());
+  }
+
+  private String status(String word, boolean isGood, boolean isBad) {
+    return console.paint(
+        isGood ? Paint.GOOD : isBad ? Paint.BAD : Paint.FAINT, "%-7s".formatted(word));
   }
 
   private String verdictWord(Report report) {
-    boolean isCut = report.expectations().stream().anyMatch(one -> one.scope() == Scope.NO_SEED);
-    return report.verdict() == Report.Verdict.PASSED
-        ? console.paint(Paint.GOOD, isCut ? "passed so far" : "passed")
-        : console.paint(Paint.WORST, "FAILED");
-  }
-
-  /** Why a run failed, in half a line; empty when it did not. */
-  static String reasons(Report report) {
-    if (report.verdict() == Report.Verdict.PASSED) {
-      return "";
-    }
-    long notMet = report.expectations().stream().filter(ExpectationResult::failsTheRun).count();
-    StringBuilder reasons = new StringBuilder(": ");
-    if (notMet > 0) {
-      reasons.append(Words.count(notMet, "expectation")).append(" not met");
-    }
-    if (!report.violations().isEmpty()) {
-      ViolationReport first = report.violations().get(0);
-      reasons
-          .append(notMet > 0 ? ", " : "")
-          .append(Words.count(report.violationCount(), "violation"))
-          .append(", first: ")
-          .append(first.invariant())
-          .append(" at ")
-          .append(Words.clock(first.atNanos()));
-    }
-    return reasons.length() == 2 ? "" : reasons.toString();
+    return console.paint(
+        report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
+        ReportText.verdict(report));
   }
 }

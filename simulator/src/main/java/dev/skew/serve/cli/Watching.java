@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.Words;
 import java.nio.file.Path;
@@ -89,8 +90,24 @@ final class Watching {
     };
   }
 
+  /** An overview with the alerts of the rules by which the run is checked. */
+  RunOverview overview(RunRequest request, Optional<Monitoring> monitoring, RunListener judging) {
+    if (alerts) {
+      return RunOverview.reading(request, monitoring.orElseThrow());
+    }
+    return RunOverview.evaluating(
+        request, rules.isEmpty() ? request.scenario().model().rules() : judging.ruleGroups());
+  }
+
+  /** The options that affect the verdict or the alerts, each after a space. */
+  String arguments() {
+    return (alerts ? " --alerts" : "")
+        + judges()
+        + (routing == null ? "" : " --routing " + Words.quoted(routing.toString()));
+  }
+
   /** The rules again, as they are typed, each after a space. */
-  String judges() {
+  private String judges() {
     return rules.stream()
         .map(file -> " --rules " + Words.quoted(file.toString()))
         .collect(Collectors.joining());

@@ -27,6 +27,12 @@ public final class Words {
             seconds);
   }
 
+  /** A virtual time in whole seconds: {@code 4:07}. */
+  public static String shortClock(long nanos) {
+    String clock = clock(nanos);
+    return clock.substring(0, clock.indexOf('.'));
+  }
+
   /** How long one has to wait: {@code 8 s}, {@code 3 min}, {@code 2.5 h}. */
   public static String waiting(double seconds) {
     if (seconds < 100) {

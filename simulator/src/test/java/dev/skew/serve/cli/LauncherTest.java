@@ -26,6 +26,8 @@ class LauncherTest {
   void checkOut() throws IOException {
     programs = Files.createDirectories(checkout.resolve("jdk/bin"));
     Files.copy(Path.of("../skew"), checkout.resolve("skew"));
+    Path libexec = Files.createDirectories(checkout.resolve("simulator/src/dist/libexec"));
+    Files.copy(Path.of("src/dist/libexec/launch.sh"), libexec.resolve("launch.sh"));
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
     program("java", "echo started");
     program("javac", "exit 0");
@@ -36,7 +38,9 @@ class LauncherTest {
 
   @Test
   void firstStartBuildsTheProgramWithItsPage() throws Exception {
-    assertThat(start()).contains("building, a minute or two the first time").endsWith("started\n");
+    assertThat(start())
+        .contains("building (the first build takes a minute or two)")
+        .endsWith("started\n");
 
     assertThat(checkout.resolve("asked"))
         .content()
@@ -48,7 +52,7 @@ class LauncherTest {
   void pageIsLeftOutWhereNodeIsTooOld() throws Exception {
     program("node", "exit 1");
 
-    assertThat(start()).contains("no Node.js 20 or later on PATH: building without the web page");
+    assertThat(start()).contains("no Node.js 20 or later on PATH: building without the web UI");
 
     assertThat(checkout.resolve("asked")).content().contains("-Dexec.skip");
   }

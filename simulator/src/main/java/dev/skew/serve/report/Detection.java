@@ -1,0 +1,82 @@
+package dev.skew.serve.report;
+
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.serve.result.Words;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * The first time that an alert fired at one severity.
+ *
+ * @param resolvedNanos when its last instance resolved; empty if one was firing at the end
+ * @param after the latest fault that started before the alert became pending, preferably one that
+ *     was still active. This is an order in time and not proof of a cause.
+ */
+public record Detection(
+    String alert,
+    String severity,
+    long firedNanos,
+    OptionalLong resolvedNanos,
+    Optional<InjectedFault> after) {
+
+  /** In order of firing time. */
+  static List<Detection> of(AlertHistory alerts, List<InjectedFault> faults) {
+    Map<List<String>, List<AlertEpisode>> groups =
+        alerts.episodes().stream()
+            .filter(episode -> episode.firedAtMillis().isPresent())
+            .sorted(Comparator.comparingLong(episode -> episode.firedAtMillis().getAsLong()))
+            .collect(
+                Collectors.groupingBy(
+                    episode -> List.of(episode.alertName(), severityOf(episode)),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    return groups.values().stream().map(group -> summarize(group, alerts, faults)).toList();
+  }
+
+  private static Detection summarize(
+      List<AlertEpisode> episodes, AlertHistory alerts, List<InjectedFault> faults) {
+    AlertEpisode first = episodes.get(0);
+    long pendingNanos = alerts.nanosAt(first.activeAtMillis());
+    boolean isResolved = episodes.stream().allMatch(each -> each.endedAtMillis().isPresent());
+    return new Detection(
+        first.alertName(),
+        severityOf(first),
+        alerts.nanosAt(first.firedAtMillis().getAsLong()),
+        isResolved
+            ? episodes.stream()
+                .mapToLong(each -> alerts.nanosAt(each.endedAtMillis().getAsLong()))
+                .max()
+            : OptionalLong.empty(),
+        faults.stream()
+            .filter(fault -> fault.isFault() && fault.startNanos() <= pendingNanos)
+            .max(
+                Comparator.comparing(
+                        (InjectedFault fault) ->
+                            fault.endNanos().orElse(Long.MAX_VALUE) >= pendingNanos)
+                    .thenComparingLong(InjectedFault::startNanos)));
+  }
+
+  private static String severityOf(AlertEpisode episode) {
+    return episode.labels().get("severity");
+  }
+
+  /** For example {@code 41 s after #3}. */
+  public String timeToDetect() {
+    return after
+        .map(
+            fault ->
+                Math.round((firedNanos - fault.startNanos()) / 1e9) + " s after #" + fault.number())
+        .orElse("no earlier fault");
+  }
+
+  /** The resolution time, or {@code firing}. */
+  public String resolved() {
+    return resolvedNanos.isPresent() ? Words.shortClock(resolvedNanos.getAsLong()) : "firing";
+  }
+}

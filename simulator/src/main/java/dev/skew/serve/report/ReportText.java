@@ -1,0 +1,78 @@
+package dev.skew.serve.report;
+
+import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.rehearse.simulation.Sentences;
+import dev.skew.serve.result.Words;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Wording shared by the summary, the full report and the HTML page of a run. */
+public final class ReportText {
+  private ReportText() {}
+
+  public static String verdict(Report report) {
+    if (report.verdict() == Report.Verdict.FAILED) {
+      return "FAILED";
+    }
+    boolean isPartial =
+        report.expectations().stream().anyMatch(one -> one.scope() == Scope.NO_SEED);
+    return isPartial ? "passed so far" : "passed";
+  }
+
+  /** Why a run failed, in half a line; empty when it did not. */
+  public static String reasons(Report report) {
+    if (report.verdict() == Report.Verdict.PASSED) {
+      return "";
+    }
+    long notMet = report.expectations().stream().filter(ExpectationResult::failsTheRun).count();
+    StringBuilder reasons = new StringBuilder(": ");
+    if (notMet > 0) {
+      reasons.append(Words.count(notMet, "expectation")).append(" not met");
+    }
+    if (!report.violations().isEmpty()) {
+      ViolationReport first = report.violations().get(0);
+      reasons
+          .append(notMet > 0 ? ", " : "")
+          .append(Words.count(report.violationCount(), "violation"))
+          .append(", first: ")
+          .append(first.invariant())
+          .append(" at ")
+          .append(Words.clock(first.atNanos()));
+    }
+    return reasons.length() == 2 ? "" : reasons.toString();
+  }
+
+  public static String status(ExpectationResult expectation) {
+    return switch (expectation.scope()) {
+      case NO_SEED -> "skipped";
+      case SOME_SEED -> expectation.met() ? "met" : "not hit";
+      case EVERY_SEED -> expectation.met() ? "met" : "NOT MET";
+    };
+  }
+
+  public static String status(Criterion criterion) {
+    return switch (criterion.judgement()) {
+      case MET -> "met";
+      case NOT_MET -> "NOT MET";
+      case NOT_APPLICABLE -> "n/a";
+    };
+  }
+
+  /** Measures with their units, without violation counts of zero. */
+  public static Map<String, String> measures(Report report) {
+    Map<String, String> shown = new LinkedHashMap<>();
+    report
+        .measures()
+        .forEach(
+            (name, value) -> {
+              if (!name.endsWith("-violations") || value.doubleValue() != 0) {
+                shown.put(name, Sentences.amount(name, value));
+              }
+            });
+    return shown;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.skew.serve.report;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.ClientTraffic;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunDates;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.world.fault.FaultEvent;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Collects faults, alerts and client traffic of a run. It has no effect on the verdict. */
+public final class RunOverview implements RunListener {
+
+  /** Monitoring keeps every sample, so larger runs are monitored only on request. */
+  private static final long MAX_NODE_MINUTES = 3_000;
+
+  private final long durationNanos;
+  private final ClientTraffic traffic;
+  private final @Nullable Monitoring monitoring;
+  private final boolean ownsMonitoring;
+  private final Map<String, InjectedFault> faults = new LinkedHashMap<>();
+  private final Set<String> failedCommands = new LinkedHashSet<>();
+
+  private RunOverview(RunRequest request, @Nullable Monitoring monitoring, boolean ownsMonitoring) {
+    this.durationNanos = durationOf(request);
+    this.traffic = new ClientTraffic(durationNanos);
+    this.monitoring = monitoring;
+    this.ownsMonitoring = ownsMonitoring;
+  }
+
+  /** Takes alerts from a monitoring system that listens to the same run. */
+  public static RunOverview reading(RunRequest request, Monitoring monitoring) {
+    return new RunOverview(request, monitoring, false);
+  }
+
+  /** Evaluates rules itself, unless the run is too large to do so by default. */
+  public static RunOverview evaluating(RunRequest request, List<RuleGroup> rules) {
+    Scenario scenario = request.scenario();
+    long nodeMinutes =
+        Duration.ofNanos(durationOf(request)).toSeconds() * scenario.topology().nodes().size() / 60;
+    boolean isMonitoredAnyway =
+        scenario.expect().stream().anyMatch(each -> each.probe() instanceof Probe.OfAlert);
+    return new RunOverview(
+        request,
+        isMonitoredAnyway || nodeMinutes <= MAX_NODE_MINUTES
+            ? new Monitoring(request, rules)
+            : null,
+        true);
+  }
+
+  private static long durationOf(RunRequest request) {
+    return request.untilNanos().orElse(request.scenario().duration().toNanos());
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster cluster) {
+    cluster.trace().listen(this::onFaultEvent, List.of(FaultEvent.class));
+    traffic.attach(cluster);
+    return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
+  }
+
+  private void onFaultEvent(long atNanos, TraceEvent event) {
+    if (event instanceof FaultEvent.Injected injected) {
+      InjectedFault next = new InjectedFault(faults.size() + 1, injected.command(), atNanos);
+      faults.computeIfAbsent(key(injected), key -> next).onInjected(injected.nodes());
+    } else if (event instanceof FaultEvent.Cleared cleared) {
+      Optional.ofNullable(faults.get(key(cleared))).ifPresent(fault -> fault.onCleared(atNanos));
+    } else if (event instanceof FaultEvent.Refused refused) {
+      failedCommands.add(refused.line() + ": " + refused.reason());
+    } else if (event instanceof FaultEvent.Answered answered && !answered.done()) {
+      failedCommands.add(answered.line() + ": " + answered.answer());
+    }
+  }
+
+  private static String key(FaultEvent event) {
+    return event.entry() + " " + event.line();
+  }
+
+  /** The planned duration; a violated invariant can stop the run sooner. */
+  public long durationNanos() {
+    return durationNanos;
+  }
+
+  public ClientTraffic traffic() {
+    return traffic;
+  }
+
+  public List<InjectedFault> faults() {
+    return List.copyOf(faults.values());
+  }
+
+  /** Commands that were refused or failed, each with the reason. */
+  public List<String> failedCommands() {
+    return List.copyOf(failedCommands);
+  }
+
+  public List<Detection> detections() {
+    return monitoring == null
+        ? List.of()
+        : Detection.of(
+            new AlertHistory(
+                new RunDates(monitoring.millisAt(0)), monitoring.episodes(), List.of()),
+            faults());
+  }
+
+  /** A time worth inspecting: a second after the median alert fired, or else mid-run. */
+  public long incidentNanos(long endNanos) {
+    List<Detection> detections = detections();
+    return detections.isEmpty()
+        ? endNanos / 2
+        : Math.min(
+            endNanos - 1, detections.get(detections.size() / 2).firedNanos() + SimTime.SECOND);
+  }
+
+  /** The explanation for an empty list of {@link #detections}. */
+  public String withoutDetections() {
+    return monitoring == null ? "not evaluated for a run of this size; add --alerts" : "none fired";
+  }
+}

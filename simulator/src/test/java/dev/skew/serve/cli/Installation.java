@@ -1,0 +1,55 @@
+package dev.skew.serve.cli;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.testkit.Soak;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** The archive that Maven built, unpacked outside the checkout and put on PATH. */
+record Installation(Path home, Path bin) {
+
+  /** The path contains a space, and the launcher is reached through a symbolic link. */
+  static Installation unpackInto(Path directory) throws Exception {
+    String archive =
+        Objects.requireNonNull(System.getProperty("skew.archive"), "run with mvn verify");
+    Path home = Files.createDirectory(directory.resolve("skew home"));
+    Process tar =
+        new ProcessBuilder("tar", "-xzf", archive, "--strip-components", "1")
+            .directory(home.toFile())
+            .start();
+    assertThat(tar.waitFor()).isZero();
+    Path bin = Files.createDirectory(directory.resolve("bin"));
+    Files.createSymbolicLink(bin.resolve("skew"), home.resolve("bin/skew"));
+    return new Installation(home, bin);
+  }
+
+  /** Runs a script that must succeed, and returns its output. Background jobs end with it. */
+  String bash(Path directory, String script) throws Exception {
+    Path output = Files.createTempFile(bin, "output", ".txt");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                "bash", "-ec", "trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n" + script)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().merge("PATH", bin + ":", (path, first) -> first + path);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder
+        .environment()
+        .put("SKEW_CACHE", Soak.ENABLED ? bin.resolveSibling("cache").toString() : "off");
+    Process process = builder.start();
+    try {
+      process.getOutputStream().close();
+      boolean exited = process.waitFor(10, MINUTES);
+      String text = Files.readString(output);
+      assertThat(exited && process.exitValue() == 0).as("%s%n%s", script, text).isTrue();
+      return text;
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+}
