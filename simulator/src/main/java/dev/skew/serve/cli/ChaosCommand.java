@@ -12,10 +12,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "chaos",
     description = {
-      "Break or mend a sandbox that runs on a server.",
+      "Inject or clear a fault in a sandbox on a server.",
       "",
-      "What follows is the command as scenarios have it, such as"
-          + " chaos network partition --nodes 40%%. docs/faults.md explains them all."
+      "The syntax is the same as in a scenario's timeline, for example: skew chaos network" + " partition --nodes 40%%. See docs/faults.md for all faults."
     })
 final class ChaosCommand implements Callable<Integer> {
 
@@ -23,7 +22,7 @@ final class ChaosCommand implements Callable<Integer> {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
-  @Parameters(paramLabel = "WORD", arity = "1..*", description = "The command, word by word.")
+  @Parameters(paramLabel = "ARG", arity = "1..*", description = "Fault command and its options.")
   private List<String> words = List.of();
 
   ChaosCommand(Console console) {

@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "dashboard",
     description = {
-      "Show a dashboard as it was at one instant of a run.",
+      "Show a dashboard at a given time of a run.",
       "",
-      "Every figure comes from a query over what was scraped; --format json names it."
+      "Every value comes from a query over scraped metrics; --format json includes the queries."
     })
 final class DashboardCommand implements Callable<Integer> {
 
@@ -34,7 +34,7 @@ final class DashboardCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "One of ${COMPLETION-CANDIDATES}; or all.")
+      description = "Dashboard: ${COMPLETION-CANDIDATES}, or all.")
   private String name = "";
 
   @Mixin private WhichRun run = new WhichRun();
@@ -62,7 +62,7 @@ final class DashboardCommand implements Callable<Integer> {
     List<String> names = names();
     if (earlier.areNamed() && !Trend.DASHBOARDS.containsAll(names)) {
       throw new BadInputException(
-          "--before compares %s, not %s".formatted(String.join(" and ", Trend.DASHBOARDS), name));
+          "--before supports only %s, got %s".formatted(String.join(" and ", Trend.DASHBOARDS), name));
     }
     InputRun input = run.open(services, console);
     RunRequest request = input.request();
@@ -100,7 +100,7 @@ final class DashboardCommand implements Callable<Integer> {
     }
     if (!Dashboards.titles().containsKey(name)) {
       throw new BadInputException(
-          "no dashboard '%s'; there are %s, and all"
+          "unknown dashboard '%s'; expected one of %s, all"
               .formatted(name, String.join(", ", Dashboards.titles().keySet())));
     }
     return List.of(name);

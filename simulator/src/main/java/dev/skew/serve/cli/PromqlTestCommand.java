@@ -17,19 +17,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "promql-test",
     description = {
-      "Run PromQL test scripts, and say how many of their evaluations the engine answers as"
-          + " expected.",
+      "Run PromQL conformance test scripts against Skew's query engine.",
       "",
-      "The scripts are those of Prometheus's own test language. Each instant evaluation must also"
-          + " hold with its selectors fixed by @ at five other times, and in the middle of a range"
-          + " query. Native histograms and experimental functions are skipped and counted;"
-          + " annotations (expect warn, expect info) are not compared."
+      "Scripts use the Prometheus promqltest format. Each instant query is also checked at five" + " other times with its selectors pinned by @, and in the middle of a range query." + " Native histograms and experimental functions are skipped and counted; annotations" + " (expect warn, expect info) are not compared."
     })
 final class PromqlTestCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Script files.")
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test scripts.")
   private List<Path> files = List.of();
 
   @Option(
@@ -38,7 +34,7 @@ final class PromqlTestCommand implements Callable<Integer> {
       converter = ModeConverter.class,
       defaultValue = "3",
       description =
-          "Whose rules hold: those of Prometheus 2.42, or of 3; ${DEFAULT-VALUE} unless told.")
+          "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
   PromqlTestCommand(Console console) {

@@ -24,59 +24,56 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "query",
     description = {
-      "Answer PromQL from the telemetry of a run, or from an OpenMetrics dump.",
+      "Evaluate PromQL against a run, a sandbox or an OpenMetrics file.",
       "",
-      "Without --step an expression is evaluated once, at --time; with it, from --start to --end."
-          + " Times are RFC 3339 or seconds since 1970. Those that are not given are the first and"
-          + " the last of the telemetry. JSON is the data of Prometheus's HTTP interface, one answer"
-          + " a line."
+      "Runs an instant query at --time or, with --step, a range query from --start to --end." + " Times are RFC 3339 or Unix timestamps. JSON output has one line per expression, in" + " the format of the data field of the Prometheus HTTP API."
     })
 final class QueryCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "EXPR", arity = "0..1", description = "An expression.")
+  @Parameters(paramLabel = "EXPR", arity = "0..1", description = "PromQL expression.")
   private @Nullable String expression;
 
   @Option(
       names = "--expressions",
       paramLabel = "FILE",
-      description = "Expressions to answer one after another, one a line.")
+      description = "Read expressions from a file, one per line.")
   private @Nullable Path expressions;
 
   @Option(
       names = "--openmetrics",
       paramLabel = "FILE",
-      description = "Read an OpenMetrics dump with times.")
+      description = "Read samples from an OpenMetrics file with timestamps.")
   private @Nullable Path openMetrics;
 
   @Option(
       names = "--time",
-      paramLabel = "T",
+      paramLabel = "TIME",
       converter = QueryTime.Converter.class,
-      description = "When to evaluate.")
+      description = "Evaluation time of an instant query (default: end of the data).")
   private @Nullable QueryTime time;
 
   @Option(
       names = "--start",
-      paramLabel = "T",
+      paramLabel = "TIME",
       converter = QueryTime.Converter.class,
-      description = "The first evaluation of many.")
+      description = "Start of a range query (default: start of the data).")
   private @Nullable QueryTime start;
 
   @Option(
       names = "--end",
-      paramLabel = "T",
+      paramLabel = "TIME",
       converter = QueryTime.Converter.class,
-      description = "No evaluation is later.")
+      description = "End of a range query (default: end of the data).")
   private @Nullable QueryTime end;
 
   @Option(
       names = "--step",
-      paramLabel = "SPAN",
+      paramLabel = "DURATION",
       converter = QueryStep.Converter.class,
-      description = "Between two evaluations: 15s, 1m, or seconds.")
+      description = "Resolution of a range query, such as 15s, 1m or a number of seconds.")
   private @Nullable QueryStep step;
 
   @Option(
@@ -85,7 +82,7 @@ final class QueryCommand implements Callable<Integer> {
       defaultValue = "3",
       converter = ModeConverter.class,
       description =
-          "Whose rules hold: those of Prometheus 2.42, or of 3; ${DEFAULT-VALUE} unless told.")
+          "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -134,7 +131,7 @@ final class QueryCommand implements Callable<Integer> {
   /** By the sandbox's own clock, as it is with every other source. */
   private Integer askServer(List<String> asked) throws BadInputException {
     if (run.isNamed() || openMetrics != null) {
-      throw new BadInputException("--server and a run are two sources; give one");
+      throw new BadInputException("--server cannot be combined with --scenario, --recording or --openmetrics");
     }
     RemoteSandbox sandbox = remote.open(System.getenv(), console);
     QueryAnswers answers = answers();
@@ -182,10 +179,10 @@ final class QueryCommand implements Callable<Integer> {
 
   private void requireOneForm() throws BadInputException {
     if (step == null && (start != null || end != null)) {
-      throw new BadInputException("--start and --end need a --step between evaluations");
+      throw new BadInputException("--start and --end require --step");
     }
     if (step != null && time != null) {
-      throw new BadInputException("--time is for one evaluation, --step for many; give one");
+      throw new BadInputException("--time (instant query) cannot be combined with --step (range query)");
     }
   }
 
@@ -199,16 +196,16 @@ final class QueryCommand implements Callable<Integer> {
           .filter(each -> !each.isBlank())
           .toList();
     }
-    throw new BadInputException("name an expression, or a file of them with --expressions");
+    throw new BadInputException("specify either an expression or --expressions FILE");
   }
 
   private Telemetry.Input input() throws BadInputException {
     if (openMetrics == null && !run.isNamed()) {
       throw new BadInputException(
-          "say what to read: --scenario FILE, --recording FILE, --openmetrics FILE or --server URL");
+          "no data source; specify --scenario, --recording, --openmetrics or --server");
     }
     if (openMetrics != null && run.isNamed()) {
-      throw new BadInputException("--openmetrics and a run are two sources; give one");
+      throw new BadInputException("--openmetrics cannot be combined with --scenario or --recording");
     }
     return openMetrics == null ? this::scraped : new OpenMetricsFile(openMetrics);
   }

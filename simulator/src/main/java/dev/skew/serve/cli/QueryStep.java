@@ -20,7 +20,7 @@ record QueryStep(long millis) {
                 : Quantities.duration(text).toMillis());
       } catch (ArithmeticException | IllegalArgumentException e) {
         throw new TypeConversionException(
-            "'" + text + "' is no span of time; a duration as 15s, or seconds, is");
+            "'" + text + "' is not a valid step; expected a duration such as 15s or a number of seconds");
       }
     }
   }

@@ -24,7 +24,7 @@ record QueryTime(long millis) {
         throw new TypeConversionException(
             "'"
                 + text
-                + "' is no time; RFC 3339 as 2026-11-02T00:00:15Z, or seconds since 1970, is");
+                + "' is not a valid time; expected RFC 3339 (2026-11-02T00:00:15Z) or a Unix" + " timestamp");
       }
     }
   }

@@ -15,16 +15,16 @@ final class RemoteOptions {
       names = "--server",
       paramLabel = "URL",
       description =
-          "A running server (skew serve); the variable SKEW_SERVER, or " + USUAL_SERVER + ".")
+          "URL of a Skew server (default: SKEW_SERVER, or " + USUAL_SERVER + ").")
   private @Nullable URI server;
 
   @Option(
       names = "--sandbox",
       paramLabel = "ID",
-      description = "Its sandbox; SKEW_SANDBOX, or the only one that there is.")
+      description = "Sandbox ID (default: SKEW_SANDBOX, or the server's only sandbox).")
   private @Nullable String sandbox;
 
-  @Option(names = "--token", description = "What lets you in there; SKEW_TOKEN.")
+  @Option(names = "--token", paramLabel = "TOKEN", description = "Server or sandbox token (default: SKEW_TOKEN).")
   private @Nullable String token;
 
   private boolean diverged;
@@ -49,7 +49,7 @@ final class RemoteOptions {
       address = URI.create(environment.getOrDefault("SKEW_SERVER", USUAL_SERVER));
     }
     if (address.getHost() == null) {
-      throw new BadInputException("--server is a URL such as " + USUAL_SERVER + ", got " + address);
+      throw new BadInputException("--server must be a URL such as " + USUAL_SERVER + ", got " + address);
     }
     String shown = token == null ? environment.getOrDefault("SKEW_TOKEN", "") : token;
     return new RemoteSandbox(address, shown, "", text -> warnOnce(text, console));
@@ -72,8 +72,8 @@ final class RemoteOptions {
     if (all.size() != 1) {
       throw new BadInputException(
           all.isEmpty()
-              ? "there is no sandbox on this server; POST /api/sandboxes makes one"
-              : "say which of %d sandboxes: --sandbox %s"
+              ? "the server has no sandboxes; create one in the web UI or with POST" + " /api/sandboxes"
+              : "the server has %d sandboxes; select one, for example --sandbox %s"
                   .formatted(all.size(), all.get(all.size() - 1).path("id").asText()));
     }
     return all.get(0).path("id").asText();

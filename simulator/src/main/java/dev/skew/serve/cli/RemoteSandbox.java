@@ -84,7 +84,7 @@ record RemoteSandbox(URI server, String token, String base, Consumer<String> onD
       }
       return response.body();
     } catch (IOException e) {
-      throw new BadInputException("no server answers at " + server + "; start one: skew serve");
+      throw new BadInputException("cannot connect to " + server + "; start a server with skew serve");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BadInputException("interrupted");
@@ -104,7 +104,7 @@ record RemoteSandbox(URI server, String token, String base, Consumer<String> onD
     problem.path("problems").forEach(each -> reasons.add(each.asText()));
     if (reasons.isEmpty()) {
       String told = problem.path("detail").asText(problem.path("error").asText());
-      reasons.add(told.isEmpty() ? "the server answered " + status : told);
+      reasons.add(told.isEmpty() ? "the server returned HTTP " + status : told);
     }
     return reasons;
   }

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.serve.result.DivergenceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Recording;
@@ -25,17 +26,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Run a recording again and compare the two histories.",
+      "Replay a recording and verify that it reproduces the run.",
       "",
-      "The trace hash is compared once for every virtual second. A recording that was cut is"
-          + " replayed up to where it is whole. Exit code 0 when all that was compared is equal."
+      "Compares the trace hash at every virtual second. A truncated recording is replayed up to" + " its last intact checkpoint. Exits with 0 if all checkpoints match, and 1 if the" + " replay diverges."
     })
 final class ReplayCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "RECORDING", description = "A file that run --record has written.")
+  @Parameters(paramLabel = "RECORDING", description = "Recording written by skew run --record or downloaded from a server.")
   private Path file = Path.of("");
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -43,7 +43,7 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--trace",
       paramLabel = "FILE",
-      description = "Write every event of the replay, as JSON lines.")
+      description = "Write every event of the replay to a file as JSON Lines.")
   private @Nullable Path trace;
 
   ReplayCommand(Services services, Console console) {
@@ -86,44 +86,22 @@ final class ReplayCommand implements Callable<Integer> {
       return;
     }
     new TextResults(console, "").single(run);
-    String compared = Words.count(comparison.equalCheckpoints(), "checkpoint");
+    String verdict =
+        comparison.isEqual()
+            ? console.paint(Console.Paint.GOOD, "replay matches the recording")
+            : console.paint(Console.Paint.WORST, difference(recording, comparison));
+    String matched = Words.count(comparison.equalCheckpoints(), "checkpoint");
     console.out().println();
-    if (comparison.isEqual()) {
-      console
-          .out()
-          .println(
-              console.paint(Console.Paint.GOOD, "the same history") + ": " + compared + " equal");
-    } else {
-      console
-          .out()
-          .println(
-              console.paint(Console.Paint.WORST, "ANOTHER HISTORY")
-                  + ": "
-                  + compared
-                  + " equal, then "
-                  + difference(comparison));
-    }
+    console.out().println(verdict + " (" + matched + " verified)");
     console.out().flush();
   }
 
-  private static String difference(ReplayComparison comparison) {
+  private static String difference(Recording recording, ReplayComparison comparison) {
+    Checkpoint expected = recording.checkpoints().get(comparison.equalCheckpoints());
     return comparison
         .difference()
-        .map(
-            difference ->
-                "recorded "
-                    + words(difference.recorded())
-                    + ", replayed "
-                    + words(difference.replayed()))
-        .orElse("the replay ended, and the recording goes on");
-  }
-
-  private static String words(Checkpoint checkpoint) {
-    return checkpoint.hash()
-        + " after "
-        + Words.count(checkpoint.events(), "event")
-        + " at "
-        + Words.clock(checkpoint.atNanos());
+        .map(first -> DivergenceText.of(expected, first.replayed()))
+        .orElseGet(() -> DivergenceText.notReached(expected));
   }
 
   private void json(FinishedRun run, Recording recording, ReplayComparison comparison) {
@@ -138,7 +116,7 @@ final class ReplayCommand implements Callable<Integer> {
               json.writeBooleanField("whole", recording.flaw().isEmpty());
               json.writeStringField("recordedBy", recording.version());
               if (!comparison.isEqual()) {
-                json.writeStringField("difference", difference(comparison));
+                json.writeStringField("difference", difference(recording, comparison));
               }
               json.writeEndObject();
             });

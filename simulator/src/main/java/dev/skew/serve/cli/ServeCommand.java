@@ -20,53 +20,51 @@ import picocli.CommandLine.Option;
 @Command(
     name = "serve",
     description = {
-      "Share sandboxes over HTTP: live, at any speed, for a whole team.",
+      "Start the server for the web UI and the HTTP API.",
       "",
-      "Everything can be set in a file too (--config), and by variables such as SKEW_PORT; what"
-          + " stands here goes before both. GET /docs lists the routes."
+      "Settings are read from flags, then from --config, then from environment variables such as" + " SKEW_PORT; the first one wins. The API reference is served at /docs."
     })
 final class ServeCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Option(names = "--host", description = "The address to listen at; 127.0.0.1 unless told.")
+  @Option(names = "--host", paramLabel = "HOST", description = "Address to listen on (default: 127.0.0.1).")
   private @Nullable String host;
 
-  @Option(names = "--port", description = "The port to listen at; 8321 unless told, 0 for any.")
+  @Option(names = "--port", paramLabel = "PORT", description = "Port to listen on; 0 picks a free port (default: 8321).")
   private @Nullable Integer port;
 
   @Option(
-      names = "--token",
+      names = "--token", paramLabel = "TOKEN",
       description =
-          "Who shows it may do everything; needed for any address but this machine's own. Better"
-              + " given as SKEW_TOKEN, which other users of the machine cannot see.")
+          "Bearer token with full access; required for a non-loopback address. Prefer" + " SKEW_TOKEN, which is not visible in the process list.")
   private @Nullable String token;
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
-      description = "Where the journal is kept; skew-data unless told.")
+      paramLabel = "DIR",
+      description = "Directory for the journal (default: ./skew-data).")
   private @Nullable Path data;
 
   @Option(
       names = "--scenarios",
-      paramLabel = "FOLDER",
-      description = "Where scenarios are found by their names.")
+      paramLabel = "DIR",
+      description = "Directory of scenarios to serve (default: the built-in scenarios).")
   private @Nullable Path scenarios;
 
   @Option(
       names = "--runbooks",
-      paramLabel = "FOLDER",
-      description = "Where runbooks of your own are, beside those that are there.")
+      paramLabel = "DIR",
+      description = "Directory of runbooks to serve in addition to the built-in ones.")
   private @Nullable Path runbooks;
 
   @Option(
       names = "--cluster",
-      description = "Share the sandboxes of all servers that use the same journal in PostgreSQL.")
+      description = "Form a cluster with all servers that use the same PostgreSQL journal.")
   private boolean isInCluster;
 
-  @Option(names = "--config", paramLabel = "FILE", description = "A file with settings, in HOCON.")
+  @Option(names = "--config", paramLabel = "FILE", description = "Configuration file in HOCON format.")
   private @Nullable Path file;
 
   ServeCommand(Services services, Console console) {
@@ -79,7 +77,7 @@ final class ServeCommand implements Callable<Integer> {
     System.setProperty("logback.configurationFile", "logback-server.xml");
     keepThreads();
     Server server = start();
-    console.out().printf("Skew answers at %s, and stops on Ctrl-C.%n", server.uri());
+    console.out().printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
     console.out().flush();
     server.whenTerminated().toCompletableFuture().join();
     Optional<String> complaint = server.complaint();
@@ -122,12 +120,24 @@ final class ServeCommand implements Callable<Integer> {
     Config named = ConfigFactory.empty();
     if (file != null) {
       if (!Files.isReadable(file)) {
-        throw new BadInputException(file + ": cannot be read");
+        throw new BadInputException(file + ": cannot read the configuration file");
       }
       named = ConfigFactory.parseFile(file.toFile());
     }
     return ConfigFactory.parseMap(given, "the command line")
-        .withFallback(ConfigFactory.load(named));
+        .withFallback(preferUserScenarios(named, ConfigFactory.load(named)));
+  }
+
+  /**
+   * The launcher passes the built-in scenarios as a system property, which would otherwise override
+   * both the configuration file and the environment.
+   */
+  private static Config preferUserScenarios(Config file, Config loaded) {
+    return file.withFallback(ConfigFactory.parseString("skew.scenarios = ${?SKEW_SCENARIOS}"))
+        .withFallback(loaded)
+        .resolve()
+        .withOnlyPath("skew.scenarios")
+        .withFallback(loaded);
   }
 
   private static void put(Map<String, Object> given, String key, @Nullable Object value) {

@@ -26,11 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sql",
     description = {
-      "Ask in SQL what the operators of a cluster have on record.",
+      "Query the logs and operational tables of a run with SQL.",
       "",
-      "The run is lived through once more, or for the first time, and stands still at its end or at"
-          + " --at: that is what now() says. SHOW TABLES lists the tables, DESCRIBE the columns of"
-          + " one; SHOW REPLICA STATUS answers as MySQL does."
+      "Runs the scenario or recording to its end, or to --at; now() returns that time. SHOW" + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS" + " works as in MySQL."
     })
 final class SqlCommand implements Callable<Integer> {
 
@@ -42,7 +40,7 @@ final class SqlCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "QUERY",
       arity = "0..1",
-      description = "The question; read from standard input where it is - or absent.")
+      description = "SQL query; read from standard input if omitted or -.")
   private String query = STANDARD_INPUT;
 
   @Mixin private WhichRun run = new WhichRun();
@@ -52,20 +50,20 @@ final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--value",
       paramLabel = "VALUE",
-      description = "What stands for a ? in the query; once for each, in their order.")
+      description = "Value for a ? placeholder; repeat for each placeholder, in order.")
   private List<String> values = List.of();
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "The answer as text, json or csv; ${DEFAULT-VALUE} unless told.")
+      description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
   private AnswerFormat format = AnswerFormat.TEXT;
 
   @Option(
       names = "--export",
       paramLabel = "FILE",
-      description = "Write the whole answer to this .parquet or .csv file instead.")
+      description = "Write the full result to a .parquet or .csv file instead of printing it.")
   private @Nullable Path export;
 
   SqlCommand(Services services, Console console) {
@@ -102,7 +100,7 @@ final class SqlCommand implements Callable<Integer> {
   private Integer askServer(String question) throws BadInputException {
     if (run.isNamed() || export != null) {
       throw new BadInputException(
-          (run.isNamed() ? "a run" : "--export") + " does not go with --server; leave one out");
+          (run.isNamed() ? "--scenario or --recording" : "--export") + " cannot be combined with --server");
     }
     run.requireNoModel();
     JsonNode answer =
@@ -123,7 +121,7 @@ final class SqlCommand implements Callable<Integer> {
     }
     Path parent = export.toAbsolutePath().getParent();
     if (parent == null || !Files.isDirectory(parent)) {
-      throw new BadInputException(export + ": cannot be written: its folder does not exist");
+      throw new BadInputException(export + ": cannot write: the directory does not exist");
     }
   }
 
@@ -143,7 +141,7 @@ final class SqlCommand implements Callable<Integer> {
             ? new String(console.in().readNBytes(InputFiles.TEXT_BYTES_MAX), StandardCharsets.UTF_8)
             : query;
     if (text.isBlank()) {
-      throw new BadInputException("there is no question; try SHOW TABLES");
+      throw new BadInputException("the query is empty; try SHOW TABLES");
     }
     return text;
   }

@@ -38,7 +38,7 @@ final class SqlResults {
       table(answer);
     }
     String rows = Words.count(answer.rows().size(), "row");
-    out.println(console.paint(Console.Paint.FAINT, answer.isCut() ? "the first " + rows : rows));
+    out.println(console.paint(Console.Paint.FAINT, answer.isCut() ? "truncated to " + rows : rows));
     answer.hints().forEach(hint -> out.println("hint: " + hint));
   }
 
@@ -99,7 +99,7 @@ final class SqlResults {
     answer.rows().forEach(this::csvLine);
     if (answer.isCut()) {
       String rows = Words.count(answer.rows().size(), "row");
-      console.err().println("only the first " + rows + "; --export writes them all");
+      console.err().println("result truncated to " + rows + "; use --export for the full result");
     }
     answer.hints().forEach(hint -> console.err().println("hint: " + hint));
   }

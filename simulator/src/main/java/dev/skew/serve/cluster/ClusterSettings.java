@@ -36,8 +36,7 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
     if (config.getString("skew.journal.kind").equals("file")) {
       throw new ConfigException.BadValue(
           "skew.journal.kind",
-          "servers of a cluster share a journal, and a file belongs to one; set postgresql, with"
-              + " url, user and password");
+          "a cluster requires a shared journal; set kind to postgresql, with url, user and" + " password");
     }
     String host = config.getString(SECTION + ".host");
     return Optional.of(
@@ -53,19 +52,19 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
     if (!given.isEmpty()) {
       if (!given.matches("https?://[^/]+")) {
         throw new ConfigException.BadValue(
-            SECTION + ".url", "must look like http://10.0.0.1:8321, got " + given);
+            SECTION + ".url", "must have the form http://10.0.0.1:8321, got " + given);
       }
       return given;
     }
     int port = config.getInt("skew.http.port");
     if (port == 0) {
       throw new ConfigException.BadValue(
-          "skew.http.port", "others must know it beforehand; name one, or set skew.cluster.url");
+          "skew.http.port", "a cluster member cannot use port 0; set a fixed port or skew.cluster.url");
     }
     if (isLoopback(config.getString("skew.http.interface")) && !isLoopback(host)) {
       throw new ConfigException.BadValue(
           "skew.http.interface",
-          "other machines pass requests on to this one; set it to " + host + ", and a token");
+          "other cluster members cannot forward requests to a loopback address; set it to " + host + " and set a token");
     }
     return "http://" + host + ":" + port;
   }
@@ -78,11 +77,10 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
   public static Optional<String> explain(CoordinatedShutdown.Reason reason) {
     if (reason.equals(CoordinatedShutdown.clusterJoinUnsuccessfulReason())) {
       return Optional.of(
-          "the other servers that use this journal do not answer; see that skew.cluster.host and"
-              + " port of each can be reached from all");
+          "cannot join the cluster: the other servers that use this journal did not respond;" + " check that all servers can reach each other's skew.cluster.host and port");
     }
     return reason.equals(CoordinatedShutdown.clusterDowningReason())
-        ? Optional.of("was cut off from most of the cluster, and ended; start it again")
+        ? Optional.of("shut down after a partition from the cluster majority; restart this server")
         : Optional.empty();
   }
 

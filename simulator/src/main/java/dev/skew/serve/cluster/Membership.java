@@ -71,7 +71,7 @@ final class Membership extends AbstractBehavior<Membership.Command> {
         roster.signIn();
       }
     } catch (SQLException e) {
-      getContext().getLog().warn("cannot sign in at the journal: {}", e.getMessage());
+      getContext().getLog().warn("failed to write the membership heartbeat: {}", e.getMessage());
     }
     return this;
   }
@@ -97,7 +97,7 @@ final class Membership extends AbstractBehavior<Membership.Command> {
     try {
       roster.signOut();
     } catch (SQLException e) {
-      getContext().getLog().warn("cannot sign out at the journal: {}", e.getMessage());
+      getContext().getLog().warn("failed to deregister from the journal: {}", e.getMessage());
     }
     return this;
   }

@@ -90,7 +90,7 @@ final class AlertmanagerPush implements Consumer<Firing> {
       told.remove(sandbox); // it is told again a second later
       LOG.atWarn()
           .addKeyValue("sandbox", sandbox)
-          .log("no Alertmanager takes alerts at {}", alerts);
+          .log("failed to send alerts to Alertmanager at {}", alerts);
     }
   }
 

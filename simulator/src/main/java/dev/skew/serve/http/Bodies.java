@@ -141,7 +141,7 @@ final class Bodies {
     } catch (UnrecognizedPropertyException e) {
       throw malformed(
           e,
-          "unknown field '%s'; there are %s"
+          "unknown field '%s'; expected one of %s"
               .formatted(e.getPropertyName(), names(e.getKnownPropertyIds())));
     } catch (JsonMappingException e) {
       String field =
@@ -167,7 +167,7 @@ final class Bodies {
     }
     if (e instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
       return e.getOriginalMessage().startsWith("Trailing token")
-          ? "there is more after its end"
+          ? "unexpected content after the JSON object"
           : "must be " + wanted(mismatch.getTargetType());
     }
     return e.getOriginalMessage()
@@ -178,7 +178,7 @@ final class Bodies {
 
   private static String wanted(Class<?> type) {
     if (type == Long.class || type == Integer.class) {
-      return "a whole number";
+      return "an integer";
     }
     if (type == Double.class) {
       return "a number";
@@ -187,7 +187,7 @@ final class Bodies {
       return "true or false";
     }
     if (type == String.class) {
-      return "text";
+      return "a string";
     }
     return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
   }
@@ -198,7 +198,7 @@ final class Bodies {
 
   private static Problem malformed(JsonProcessingException e, String reason) {
     JsonLocation at = e.getLocation();
-    Problem problem = new Problem(StatusCodes.BAD_REQUEST, "the body is wrong: " + reason);
+    Problem problem = new Problem(StatusCodes.BAD_REQUEST, "invalid request body: " + reason);
     return at == null || at.getLineNr() < 1
         ? problem
         : problem.with("line", at.getLineNr()).with("column", at.getColumnNr());

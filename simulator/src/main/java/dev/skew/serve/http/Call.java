@@ -70,7 +70,7 @@ record Call(
   boolean flag(String name) {
     String text = parameter(name).orElse("false");
     if (!text.equals("true") && !text.equals("false")) {
-      throw malformed(name + " is true or false, got " + text);
+      throw malformed(name + " must be true or false, got " + text);
     }
     return text.equals("true");
   }
@@ -89,7 +89,7 @@ record Call(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw malformed(name + " is a number of virtual seconds such as 12.5, got " + text.get());
+    throw malformed(name + " must be a number of virtual seconds such as 12.5, got " + text.get());
   }
 
   /** All parameters of the query string, in their order. */
@@ -130,13 +130,13 @@ record Call(
     if (cause instanceof TimeoutException) {
       return new Problem(
           StatusCodes.REQUEST_TIMEOUT,
-          "the body did not come within " + BODY_PATIENCE.toSeconds() + " seconds");
+          "the request body was not received within " + BODY_PATIENCE.toSeconds() + " seconds");
     }
     return new Problem(
         StatusCodes.BAD_REQUEST,
         cause instanceof EntityStreamException broken
-            ? "the body is not whole: " + broken.info().summary()
-            : "the body is not what its Content-Encoding says it is");
+            ? "incomplete request body: " + broken.info().summary()
+            : "the request body does not match its Content-Encoding");
   }
 
   /** The body as an object; a missing one is an empty object. */

@@ -39,7 +39,7 @@ final class CommandRate {
     if (given.merge(sandbox, 1, Integer::sum) > perSecond * SECONDS) {
       throw new Problem(
               StatusCodes.TOO_MANY_REQUESTS,
-              "a sandbox takes %d commands in %d seconds; wait a little"
+              "rate limit exceeded: a sandbox accepts %d commands per %d seconds; retry later"
                   .formatted(perSecond * SECONDS, SECONDS))
           .with("limit", perSecond);
     }

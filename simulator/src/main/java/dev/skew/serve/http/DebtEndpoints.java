@@ -92,7 +92,7 @@ final class DebtEndpoints {
               if (count < 2 || count > MOST_SEEDS) {
                 throw new Problem(
                         StatusCodes.BAD_REQUEST,
-                        "from %d to %d are %d seeds; an interval needs 2, and %d are allowed"
+                        "seed range %d..%d has size %d; expected 2 to %d seeds"
                             .formatted(first, last, count, MOST_SEEDS))
                     .with("limit", MOST_SEEDS);
               }
@@ -104,7 +104,7 @@ final class DebtEndpoints {
     String given = order.decision();
     if (given == null) {
       throw new Problem(
-          StatusCodes.BAD_REQUEST, "decision is missing: a name, or the text of a decision's file");
+          StatusCodes.BAD_REQUEST, "decision is required: a name or the contents of a decision file");
     }
     boolean isName = given.indexOf('\n') < 0;
     String file = isName ? given : "decision";
@@ -140,7 +140,7 @@ final class DebtEndpoints {
   }
 
   private static Problem unreadable(BadFileException e) {
-    return new Problem(StatusCodes.BAD_REQUEST, "the decision cannot be read")
+    return new Problem(StatusCodes.BAD_REQUEST, "invalid decision")
         .with("problems", e.problems().stream().map(Object::toString).toList());
   }
 

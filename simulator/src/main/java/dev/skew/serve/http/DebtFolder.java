@@ -46,7 +46,7 @@ final class DebtFolder {
     List<String> names = names(); // what is not on the list is not read, wherever it may lead
     if (!names.contains(name)) {
       throw new Problem(
-          StatusCodes.BAD_REQUEST, "no decision '" + name + "'" + Nearest.hint(name, names));
+          StatusCodes.BAD_REQUEST, "unknown decision '" + name + "'" + Nearest.hint(name, names));
     }
     try {
       return Files.readString(folder.resolve(name + ENDING));

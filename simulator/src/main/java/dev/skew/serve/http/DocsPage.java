@@ -50,7 +50,7 @@ final class DocsPage {
       }
     }
     add("</nav>\n<main><h1>%s</h1>", info, "title").text(info);
-    page.append("<p>The same for programs: <a href=\"openapi.json\">openapi.json</a>.</p>\n");
+    page.append("<p>OpenAPI document: <a href=\"openapi.json\">openapi.json</a>.</p>\n");
     tokens();
     for (JsonNode tag : api.document().path("tags")) {
       add("<section><h2 id=\"%s\">", tag, "name").add("%s</h2>", tag, "name").text(tag);
@@ -62,9 +62,7 @@ final class DocsPage {
 
   private void tokens() {
     page.append(
-        "<h2 id=\"tokens\">Tokens</h2><p>Sent as <code>Authorization: Bearer …</code> The examples"
-            + " take them from <code>TOKEN</code>, and where the server is from"
-            + " <code>BASE</code>.</p><dl>");
+        "<h2 id=\"tokens\">Tokens</h2><p>Send a token in the header <code>Authorization: Bearer" + " TOKEN</code>. The examples read the token from <code>$TOKEN</code> and the" + " server URL from <code>$BASE</code>.</p><dl>");
     for (Map.Entry<String, JsonNode> each :
         api.document().at("/components/securitySchemes").properties()) {
       page.append("<dt>").append(role(each.getKey())).append("<dd>");
@@ -100,10 +98,10 @@ final class DocsPage {
     parameters(operation);
     JsonNode body = operation.own().path("requestBody").path("content");
     for (JsonNode content : body) {
-      fields("Body", content.path("schema"));
+      fields("Request body", content.path("schema"));
     }
     examples(operation, body);
-    page.append("<h4>Answers</h4><dl>");
+    page.append("<h4>Responses</h4><dl>");
     operation
         .own()
         .path("responses")
@@ -116,12 +114,12 @@ final class DocsPage {
     List<String> roles = new ArrayList<>();
     security.forEach(each -> each.fieldNames().forEachRemaining(name -> roles.add(role(name))));
     return roles.isEmpty()
-        ? "<small>anybody</small>"
+        ? "<small>public</small>"
         : roles.stream().map("<small>%s</small>"::formatted).collect(Collectors.joining(" "));
   }
 
   private static String role(String scheme) {
-    return scheme.equals("onCall") ? "on call" : escaped(scheme);
+    return scheme.equals("onCall") ? "on-call" : escaped(scheme);
   }
 
   private void parameters(Operation operation) {
@@ -167,7 +165,7 @@ final class DocsPage {
         .append("</small><td>");
     text(described);
     if (schema.has("default")) {
-      add("<small>%s unless told</small>", schema, "default");
+      add("<small>default: %s</small>", schema, "default");
     }
   }
 

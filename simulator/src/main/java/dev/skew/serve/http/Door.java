@@ -107,7 +107,7 @@ final class Door {
         variables.ifPresent(matched -> others.add(each));
       }
       throw others.isEmpty()
-          ? new Problem(StatusCodes.NOT_FOUND, "there is nothing here; /docs lists what there is")
+          ? new Problem(StatusCodes.NOT_FOUND, "unknown route; see /docs for the API reference")
           : wrongMethod(request, others);
     } catch (RuntimeException failure) {
       return CompletableFuture.failedFuture(failure);
@@ -122,7 +122,7 @@ final class Door {
             .collect(Collectors.joining(", "));
     return new Problem(
             StatusCodes.METHOD_NOT_ALLOWED,
-            "%s does not work here; try %s".formatted(request.method().value(), allowed))
+            "method %s is not allowed; use %s".formatted(request.method().value(), allowed))
         .with("allow", allowed);
   }
 
@@ -141,12 +141,12 @@ final class Door {
             origin -> {
               throw new Problem(
                   StatusCodes.FORBIDDEN,
-                  "pages of " + origin + " may not call; skew.http.allowed-origins names who may");
+                  "origin " + origin + " is not allowed; add it to skew.http.allowed-origins");
             });
     if (serverKey.isEmpty() && !host.matches("(localhost|127\\.[\\d.]+|\\[::1])(:\\d+)?|")) {
       throw new Problem(
           StatusCodes.FORBIDDEN,
-          "a server without a token answers to localhost alone, not to " + host);
+          "a server without a token only accepts requests for localhost, got Host " + host);
     }
   }
 
@@ -213,7 +213,7 @@ final class Door {
             description -> {
               Role role = isOfServer ? Role.TRAINER : roleOf(token, description);
               if (endpoint.access() == Access.TRAINER && role != Role.TRAINER) {
-                throw new Problem(StatusCodes.FORBIDDEN, "this is for the trainer of the sandbox");
+                throw new Problem(StatusCodes.FORBIDDEN, "this request requires the sandbox's trainer token");
               }
               return endpoint
                   .handler()
@@ -269,7 +269,7 @@ final class Door {
   private static Problem unknownToken(@Nullable String token) {
     return new Problem(
         StatusCodes.UNAUTHORIZED,
-        token == null ? "send a token: Authorization: Bearer ..." : "nobody here knows this token");
+        token == null ? "missing token; send the header Authorization: Bearer TOKEN" : "invalid token");
   }
 
   private static Throwable causeOf(Throwable failure) {
@@ -286,11 +286,11 @@ final class Door {
     Problem problem =
         problemOf(SandboxException.in(cause).map(Throwable.class::cast).orElse(cause));
     if (problem == null) {
-      LOG.atError().addKeyValue("request", requestId).setCause(cause).log("a request failed");
+      LOG.atError().addKeyValue("request", requestId).setCause(cause).log("request failed");
       problem =
           new Problem(
               StatusCodes.INTERNAL_SERVER_ERROR,
-              "a mistake in the program; the server's log has it under " + requestId);
+              "internal error; see the server log for request ID " + requestId);
     }
     HttpResponse response = Bodies.problem(problem);
     if (problem.more().get("allow") instanceof String allowed) {
@@ -318,19 +318,18 @@ final class Door {
     }
     if (cause instanceof EntityStreamSizeException big) {
       return new Problem(
-              StatusCodes.CONTENT_TOO_LARGE, "the body is longer than " + big.limit() + " bytes")
+              StatusCodes.CONTENT_TOO_LARGE, "the request body exceeds " + big.limit() + " bytes")
           .with("limit", big.limit());
     }
     if (cause instanceof IllegalUriException bad) {
       return new Problem(
           StatusCodes.BAD_REQUEST,
-          "the address or the form cannot be read: " + bad.info().summary());
+          "invalid URL or form data: " + bad.info().summary());
     }
     if (cause instanceof TimeoutException) {
       return new Problem(
           StatusCodes.SERVICE_UNAVAILABLE,
-          "no answer in time, and nobody knows whether it was done; ask again, a command under the"
-              + " same id");
+          "the request timed out and its outcome is unknown; retry, using the same id for a" + " command");
     }
     return null;
   }

@@ -120,7 +120,7 @@ final class DrillEndpoints {
               if (words == null) {
                 throw new Problem(
                     StatusCodes.BAD_REQUEST,
-                    "claim is missing: what is wrong and where, as partition etcd-3,etcd-4");
+                    "claim is required: a fault type and location, such as partition" + " etcd-3,etcd-4");
               }
               return claim(call, named(order.who()), words);
             })
@@ -146,14 +146,14 @@ final class DrillEndpoints {
 
     void requireGoingOn() {
       if (isOver) {
-        throw new Problem(StatusCodes.CONFLICT, "the drill is over; its medals are out");
+        throw new Problem(StatusCodes.CONFLICT, "the drill has ended and its score is final");
       }
     }
 
     void requireOver() {
       if (!isOver) {
         throw new Problem(
-            StatusCodes.FORBIDDEN, "the drill goes on; its medals come out when it is over");
+            StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
       }
     }
   }
@@ -188,7 +188,7 @@ final class DrillEndpoints {
     if (!NAME.matcher(who).matches()) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
-          "who must be a name of at most 40 letters, digits, blanks, . _ -");
+          "who must be 1 to 40 letters, digits, spaces, dots, underscores or hyphens");
     }
     return who;
   }

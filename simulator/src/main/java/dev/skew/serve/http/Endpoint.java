@@ -70,7 +70,7 @@ record Endpoint(HttpMethod method, String path, Access access, Handler handler) 
   /** The decoded segments of a path. */
   static List<String> segments(org.apache.pekko.http.javadsl.model.Uri uri) {
     if (uri.path().contains("//")) {
-      throw new Problem(StatusCodes.NOT_FOUND, "there is nothing between two slashes");
+      throw new Problem(StatusCodes.NOT_FOUND, "the path contains an empty segment (//)");
     }
     List<String> segments = new ArrayList<>();
     uri.pathSegments().forEach(segments::add);

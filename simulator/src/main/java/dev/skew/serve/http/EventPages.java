@@ -78,7 +78,7 @@ final class EventPages {
   private static ByteString text(Batch batch) {
     StringBuilder text = new StringBuilder();
     if (!batch.isWhole() && !batch.entries().isEmpty()) {
-      text.append("event: gap\ndata: {\"detail\":\"older events are gone\"}\n\n");
+      text.append("event: gap\ndata: {\"detail\":\"older events were dropped\"}\n\n");
     }
     for (Entry entry : batch.entries()) {
       text.append("id: ").append(entry.place()).append('\n');

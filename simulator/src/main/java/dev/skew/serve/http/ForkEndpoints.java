@@ -173,7 +173,7 @@ final class ForkEndpoints {
       RunComparison comparison = compare(call.id(), fork, base.rules());
       return founder.found(other, pace, past, json -> comparison(json, comparison));
     } catch (ForkException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "this cannot be forked")
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid fork")
           .with("problems", e.problems());
     }
   }
@@ -210,7 +210,7 @@ final class ForkEndpoints {
 
   private static TimedCommand command(Addition addition, long atNanos) {
     if (addition.command() == null) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "with: each needs a command");
+      throw new Problem(StatusCodes.BAD_REQUEST, "with: each entry requires a command");
     }
     return new TimedCommand(
         addition.at() == null ? atNanos : nanos(addition.at()), addition.command());
@@ -234,7 +234,7 @@ final class ForkEndpoints {
     if (!before.names().isEmpty()) {
       throw new Problem(
           StatusCodes.CONFLICT,
-          "faults are left out of this sandbox already; fork one that has them all");
+          "this sandbox is a branch that already omits faults; fork the original sandbox");
     }
     return new Plan.Omission(fork.atNanos(), names);
   }

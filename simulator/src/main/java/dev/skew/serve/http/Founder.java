@@ -67,14 +67,14 @@ final class Founder {
     try {
       scenario = ScenarioReader.read(named.file(), named.text(), named.model());
     } catch (ScenarioException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "the scenario cannot be read")
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid scenario")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     }
     int nodes = scenario.topology().nodes().size();
     if (nodes > limits.nodes()) {
       throw new Problem(
               StatusCodes.BAD_REQUEST,
-              "the scenario has %d nodes, %d are allowed".formatted(nodes, limits.nodes()))
+              "the scenario has %d nodes, but skew.limits.nodes is %d".formatted(nodes, limits.nodes()))
           .with("limit", limits.nodes());
     }
     Optional<String> refusal = budget.refusal(scenario);

@@ -87,7 +87,7 @@ final class HistoryEndpoints {
     if (!plan.omission().names().isEmpty()) {
       throw new Problem(
           StatusCodes.CONFLICT,
-          "this sandbox leaves out faults of its scenario, which a recording cannot say");
+          "cannot record a branch that omits faults of its scenario; record the original sandbox");
     }
     return sandboxes
         .look(call.id(), World::request)
@@ -192,7 +192,7 @@ final class HistoryEndpoints {
     try {
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "speed is a number such as 10, got " + text);
+      throw new Problem(StatusCodes.BAD_REQUEST, "speed must be a number such as 10, got " + text);
     }
   }
 
@@ -214,7 +214,7 @@ final class HistoryEndpoints {
     String format = call.parameter("format").orElse("json");
     if (!List.of("json", "junit", "openmetrics").contains(format)) {
       throw new Problem(
-          StatusCodes.BAD_REQUEST, "format is json, junit or openmetrics, got " + format);
+          StatusCodes.BAD_REQUEST, "format must be json, junit or openmetrics, got " + format);
     }
     return sandboxes
         .look(call.id(), world -> new Lived(world.request(), world.rules()))

@@ -57,7 +57,7 @@ public record HttpSettings(
     if (!isOwn && token.isEmpty()) {
       throw new ConfigException.BadValue(
           "skew.http.token",
-          "whoever reaches " + host + " could do everything; set a token, as SKEW_TOKEN");
+          "listening on " + host + " requires authentication; set a token with SKEW_TOKEN");
     }
   }
 }

@@ -68,7 +68,7 @@ final class Neighbours {
   CompletionStage<HttpResponse> passOn(HttpRequest request, String server) {
     if (request.getHeader(PASSED_ON).isPresent()) {
       throw new Problem(
-          StatusCodes.MISDIRECTED_REQUEST, "the sandbox runs at " + server + "; ask there");
+          StatusCodes.MISDIRECTED_REQUEST, "the sandbox runs on " + server + "; send the request there");
     }
     Uri to = Uri.create(server);
     Uri uri = request.getUri().scheme(to.getScheme()).host(to.host()).port(to.getPort());
@@ -94,8 +94,7 @@ final class Neighbours {
             failure -> {
               throw new Problem(
                   StatusCodes.SERVICE_UNAVAILABLE,
-                  "the server that runs the sandbox does not answer, and nobody knows whether it"
-                      + " was done; ask again, a command under the same id");
+                  "the server that runs the sandbox did not respond and the outcome is unknown;" + " retry, using the same id for a command");
             })
         .thenApply(this::unlessMoved);
   }
@@ -121,7 +120,7 @@ final class Neighbours {
     if (response.status().equals(StatusCodes.MISDIRECTED_REQUEST)) {
       response.discardEntityBytes(system);
       throw new SandboxException(
-          SandboxException.Kind.MOVED, "the sandbox moves to another server; ask again");
+          SandboxException.Kind.MOVED, "the sandbox is moving to another server; retry");
     }
     return response;
   }

@@ -99,7 +99,7 @@ final class ObservationEndpoints {
     if (!Dashboards.titles().containsKey(name)) {
       throw new Problem(
           StatusCodes.NOT_FOUND,
-          "no dashboard '" + name + "'" + Nearest.hint(name, Dashboards.titles().keySet()));
+          "unknown dashboard '" + name + "'" + Nearest.hint(name, Dashboards.titles().keySet()));
     }
     OptionalLong at = call.nanos("at");
     return sandboxes.look(
@@ -235,7 +235,7 @@ final class ObservationEndpoints {
 
     Matcher matcher() {
       if (name == null || value == null) {
-        throw new Problem(StatusCodes.BAD_REQUEST, "a matcher needs a name and a value");
+        throw new Problem(StatusCodes.BAD_REQUEST, "each matcher requires a name and a value");
       }
       Matcher matcher = new Matcher(name, value, isRegex, isEqual == null || isEqual);
       try {
@@ -255,20 +255,19 @@ final class ObservationEndpoints {
                   || order.matchers().isEmpty()
                   || order.matchers().contains(null)) {
                 throw new Problem(
-                    StatusCodes.BAD_REQUEST, "matchers is missing, or one of them: which alerts?");
+                    StatusCodes.BAD_REQUEST, "matchers is required: a non-empty list without null entries");
               }
               List<Matcher> matchers =
                   order.matchers().stream().map(MatcherOrder::matcher).toList();
               if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
                 throw new Problem(
                     StatusCodes.BAD_REQUEST,
-                    "these matchers also take alerts that have none of the labels;"
-                        + " say what one of them must be, as alertname=~\".+\"");
+                    "at least one matcher must not match the empty string; to silence all" + " alerts, use alertname=~\".+\"");
               }
               long delay = nanos("delay", order.delay(), "0s");
               long lasting = nanos("duration", order.duration(), "1h");
               if (lasting == 0) {
-                throw new Problem(StatusCodes.BAD_REQUEST, "duration: must be longer than nothing");
+                throw new Problem(StatusCodes.BAD_REQUEST, "duration: must be greater than zero");
               }
               return sandboxes
                   .look(call.id(), World::nowNanos)
@@ -301,7 +300,7 @@ final class ObservationEndpoints {
   private CompletionStage<HttpResponse> unsilence(Call call) {
     String id = call.variable("silence");
     if (call.sandbox().handling().silences().stream().noneMatch(each -> each.id().equals(id))) {
-      throw new Problem(StatusCodes.NOT_FOUND, "there is no silence " + id);
+      throw new Problem(StatusCodes.NOT_FOUND, "unknown silence " + id);
     }
     return sandboxes
         .look(call.id(), World::nowNanos)
@@ -328,7 +327,7 @@ final class ObservationEndpoints {
             question -> {
               if (question.query() == null) {
                 throw new Problem(
-                    StatusCodes.BAD_REQUEST, "query is missing: SHOW TABLES lists what there is");
+                    StatusCodes.BAD_REQUEST, "query is required; SHOW TABLES lists the tables");
               }
               return sandboxes
                   .look(call.id(), world -> new Site(world.tables(), world.dateNanos()))

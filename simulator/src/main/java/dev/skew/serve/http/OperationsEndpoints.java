@@ -47,7 +47,7 @@ final class OperationsEndpoints {
                 () ->
                     new Problem(
                         StatusCodes.NOT_FOUND,
-                        "no page '" + name + "'" + Nearest.hint(name, names)));
+                        "unknown handbook page '" + name + "'" + Nearest.hint(name, names)));
     return answer(call, page, "");
   }
 

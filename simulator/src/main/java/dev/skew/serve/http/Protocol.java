@@ -57,7 +57,7 @@ final class Protocol {
     return Bodies.problem(
         new Problem(
             StatusCodes.SERVICE_UNAVAILABLE,
-            "no answer within " + PATIENCE.toMinutes() + " minutes"));
+            "the request timed out after " + PATIENCE.toMinutes() + " minutes"));
   }
 
   /** What cannot even be read as a request. */

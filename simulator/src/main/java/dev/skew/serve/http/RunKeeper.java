@@ -43,7 +43,7 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
         .whenComplete(
             (kept, failure) -> {
               if (failure != null) {
-                LOG.warn("what sandbox {} leaves behind was not kept yet", id, failure);
+                LOG.warn("failed to store the results of sandbox {}", id, failure);
               }
             });
   }

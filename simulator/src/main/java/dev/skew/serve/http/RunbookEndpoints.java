@@ -56,7 +56,7 @@ final class RunbookEndpoints {
               List<String> known =
                   world.checklists().runbooks().stream().map(Runbook::name).toList();
               return new Problem(
-                  StatusCodes.NOT_FOUND, "no runbook '" + name + "'" + Nearest.hint(name, known));
+                  StatusCodes.NOT_FOUND, "unknown runbook '" + name + "'" + Nearest.hint(name, known));
             });
   }
 
@@ -78,7 +78,7 @@ final class RunbookEndpoints {
     if (number < 0 || number > steps) {
       throw new Problem(
           StatusCodes.NOT_FOUND,
-          "%s has steps 1 to %d, and 0 begins anew; got %s".formatted(name, steps, step));
+          "%s: step must be 1 to %d, or 0 to reset progress, got %s".formatted(name, steps, step));
     }
     return new Tick(name, number, world.nowNanos());
   }

@@ -32,7 +32,7 @@ final class RunbookFolder {
       } catch (BadFileException e) {
         problems.add(e.getMessage());
       } catch (IOException e) {
-        problems.add(file + ": cannot be read, or is not UTF-8 text");
+        problems.add(file + ": not a readable UTF-8 text file");
       }
     }
     if (!problems.isEmpty()) {
@@ -46,7 +46,7 @@ final class RunbookFolder {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "*.{yml,yaml}")) {
       found.forEach(files::add);
     } catch (IOException e) {
-      throw new ConfigException.BadValue("skew.runbooks", "no folder that can be read: " + folder);
+      throw new ConfigException.BadValue("skew.runbooks", "cannot read directory " + folder);
     }
     Collections.sort(files);
     return files;

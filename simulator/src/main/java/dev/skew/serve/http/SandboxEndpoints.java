@@ -134,7 +134,7 @@ final class SandboxEndpoints {
     if (fault.isEmpty() && !label.equals("none")) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
-          "fault: '%s' is none of this scenario's: %s, none"
+          "fault: '%s' is not in this scenario; expected one of %s, none"
               .formatted(
                   label,
                   rehearsal.faults().stream()
@@ -160,7 +160,7 @@ final class SandboxEndpoints {
     if (levels < 0 || levels > DrillLog.ALL_HINTS) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
-          "hints must be from 0 for none to %d for all, got %d"
+          "hints must be between 0 (none) and %d (all), got %d"
               .formatted(DrillLog.ALL_HINTS, levels));
     }
     return levels;
@@ -174,7 +174,7 @@ final class SandboxEndpoints {
       RuleFile.read("rules", text, RuleFile.Dialect.DEFAULT);
       return text;
     } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "the rules cannot be read")
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid rules")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     }
   }
@@ -330,11 +330,11 @@ final class SandboxEndpoints {
         yield pace -> pace.rushingTo(nowNanos + by);
       }
       case "run-until" -> {
-        long until = nanos(required(order.until(), "until", "a time since the start such as 5m"));
+        long until = nanos(required(order.until(), "until", "a virtual time such as 5m"));
         if (until < nowNanos || until > endNanos) {
           throw new Problem(
               StatusCodes.BAD_REQUEST,
-              "until must lie between now, %s s, and the end, %s s, got %s"
+              "until must be between the current time (%s s) and the end (%s s), got %s"
                   .formatted(
                       JsonNumbers.seconds(nowNanos), JsonNumbers.seconds(endNanos), order.until()));
         }
@@ -343,13 +343,13 @@ final class SandboxEndpoints {
       default ->
           throw new Problem(
               StatusCodes.BAD_REQUEST,
-              "action is pause, resume, speed, step or run-until, got '" + action + "'");
+              "action must be pause, resume, speed, step or run-until, got '" + action + "'");
     };
   }
 
   private static <T> T required(@Nullable T value, String name, String what) {
     if (value == null) {
-      throw new Problem(StatusCodes.BAD_REQUEST, name + " is missing: " + what);
+      throw new Problem(StatusCodes.BAD_REQUEST, name + " is required: " + what);
     }
     return value;
   }
@@ -374,7 +374,7 @@ final class SandboxEndpoints {
         .thenCompose(
             order -> {
               String line =
-                  required(order.command(), "command", "a line such as chaos network heal");
+                  required(order.command(), "command", "a fault command or operator action, such as chaos network heal");
               call.role().requireMay(line);
               rate.count(call.id());
               String id =

@@ -1,5 +1,6 @@
 package dev.skew.serve.http;
 
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.rehearse.scenario.Model;
@@ -90,13 +91,13 @@ final class ScenarioFolder {
   Named resolve(@Nullable JsonNode given) {
     if (given == null || given.isNull()) {
       throw new Problem(
-          StatusCodes.BAD_REQUEST, "scenario is missing: a name, or the text of a scenario file");
+          StatusCodes.BAD_REQUEST, "scenario is required: a name or the contents of a scenario file");
     }
     if (!given.isTextual()) {
       return new Named(INLINE, given.toString()); // an object of JSON is one of YAML
     }
     String text = given.asText();
-    return text.indexOf('\n') < 0 ? new Named(text, text(text)) : new Named(INLINE, text);
+    return text.indexOf('\n') < 0 ? named(text) : new Named(INLINE, text);
   }
 
   /**
@@ -105,12 +106,45 @@ final class ScenarioFolder {
    * @throws Problem when there is none of that name
    */
   String text(String name) {
-    List<String> names = names(); // what is not on the list is not read, wherever it may lead
-    if (!names.contains(name)) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST, "no scenario '" + name + "'" + Nearest.hint(name, names));
+    return named(name).text();
+  }
+
+  private Named named(String name) {
+    String found =
+        find(name)
+            .orElseThrow(
+                () ->
+                    new Problem(
+                        StatusCodes.BAD_REQUEST, "unknown scenario '" + name + "'" + hint(name)));
+    return new Named(found, read(found));
+  }
+
+  /**
+   * The full name of a scenario, given that name or its last part. Only listed names are returned,
+   * so a request cannot read other files.
+   *
+   * @throws Problem if several scenarios have this last part
+   */
+  Optional<String> find(String name) {
+    List<String> names = names();
+    if (names.contains(name)) {
+      return Optional.of(name);
     }
-    return read(name);
+    List<String> matches = names.stream().filter(each -> each.endsWith("/" + name)).toList();
+    if (matches.size() > 1) {
+      throw new Problem(
+          StatusCodes.BAD_REQUEST,
+          "ambiguous scenario '" + name + "'; use " + String.join(" or ", matches));
+    }
+    return matches.stream().findFirst();
+  }
+
+  /** Suggests a correction for a mistyped name or last part. */
+  String hint(String name) {
+    List<String> names = names();
+    List<String> lastParts =
+        names.stream().map(each -> each.substring(each.lastIndexOf('/') + 1)).toList();
+    return Nearest.hint(name, Nearest.of(name, lastParts).isPresent() ? lastParts : names);
   }
 
   /** All scenarios, in the order of their names. */

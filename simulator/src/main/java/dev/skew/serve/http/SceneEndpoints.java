@@ -118,7 +118,7 @@ final class SceneEndpoints {
     OptionalLong at = to.isPresent() ? to : call.nanos("at");
     long after = call.nanos("after").orElse(-1);
     if (from.isPresent() != to.isPresent()) {
-      throw call.malformed("from and to belong together: the first and the last second");
+      throw call.malformed("from and to must be specified together, in virtual seconds");
     }
     CompletionStage<Traffic> now =
         sandboxes.look(
@@ -138,7 +138,7 @@ final class SceneEndpoints {
       Call call, CompletionStage<Traffic> now, long fromNanos, long toNanos) {
     if (toNanos <= fromNanos || toNanos - fromNanos > LONGEST_NANOS) {
       throw new Problem(
-              StatusCodes.BAD_REQUEST, "to is after from, and at most 10 seconds after it")
+              StatusCodes.BAD_REQUEST, "to must be later than from, by at most 10 seconds")
           .with("limit", LONGEST_NANOS / SimTime.SECOND);
     }
     return sandboxes

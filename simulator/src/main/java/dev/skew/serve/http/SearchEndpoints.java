@@ -94,7 +94,7 @@ final class SearchEndpoints {
     int runs = order.runs() == null ? USUAL_RUNS : order.runs();
     if (runs < 1 || runs > MOST_RUNS) {
       throw new Problem(
-              StatusCodes.BAD_REQUEST, "runs must lie in 1..%d, got %d".formatted(MOST_RUNS, runs))
+              StatusCodes.BAD_REQUEST, "runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
           .with("limit", MOST_RUNS);
     }
     Set<PromiseKind> promises = promises(order);
@@ -104,7 +104,7 @@ final class SearchEndpoints {
         scenario.text(),
         promises,
         isWatched ? rules(order.rules(), model) : List.of(),
-        order.rules() == null ? "the shipped rules" : "the rules",
+        order.rules() == null ? "the built-in rules" : "the rules",
         isWatched ? grace(order.grace(), duration) : duration,
         runs,
         order.seed() == null ? 1 : order.seed());
@@ -122,7 +122,7 @@ final class SearchEndpoints {
                   () ->
                       new Problem(
                           StatusCodes.BAD_REQUEST,
-                          "promises: '%s' is none of %s".formatted(label, PromiseKind.LABELS))));
+                          "promises: unknown property '%s'; expected one of %s".formatted(label, PromiseKind.LABELS))));
     }
     return promises;
   }
@@ -134,7 +134,7 @@ final class SearchEndpoints {
     try {
       return RuleFile.read("rules", text, RuleFile.Dialect.DEFAULT).groups();
     } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "the rules cannot be read")
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid rules")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     }
   }
@@ -144,12 +144,12 @@ final class SearchEndpoints {
     try {
       grace = Quantities.duration(text == null ? "2m" : text);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "grace " + e.getMessage());
+      throw new Problem(StatusCodes.BAD_REQUEST, "grace: " + e.getMessage());
     }
     if (grace.toSeconds() < 1 || grace.compareTo(duration) > 0) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
-          "grace must lie in 1s..%s, where the scenario ends, got %s"
+          "grace must be between 1s and the scenario's duration (%s), got %s"
               .formatted(Quantities.duration(duration), Quantities.duration(grace)));
     }
     return grace;

@@ -45,7 +45,7 @@ final class ServerEndpoints {
   private CompletionStage<HttpResponse> ready(Call call) {
     if (!neighbours.isMember()) {
       throw new Problem(
-          StatusCodes.SERVICE_UNAVAILABLE, "this server does not belong to its cluster just now");
+          StatusCodes.SERVICE_UNAVAILABLE, "this server is not currently a cluster member");
     }
     return journal
         .isWritable()
@@ -61,7 +61,7 @@ final class ServerEndpoints {
                 Bodies.problem(
                     new Problem(
                         StatusCodes.SERVICE_UNAVAILABLE,
-                        "the journal cannot be reached just now")));
+                        "the journal is unavailable")));
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {

@@ -64,7 +64,7 @@ final class ShellEndpoints {
             typed -> {
               if (typed.line() == null) {
                 throw new Problem(
-                    StatusCodes.BAD_REQUEST, "line is missing: help says what can be typed");
+                    StatusCodes.BAD_REQUEST, "line is required; send help to list the shell commands");
               }
               return type(call, session(call, Optional.ofNullable(typed.session())), typed.line());
             })
@@ -90,7 +90,7 @@ final class ShellEndpoints {
                 () ->
                     new Problem(
                         StatusCodes.UPGRADE_REQUIRED,
-                        "this is a WebSocket; POST a line where there is none"));
+                        "WebSocket upgrade required; use POST to run a single command"));
     ShellSession session = session(call, call.parameter("session"));
     Materializer materializer = call.materializer();
     Flow<Message, Message, NotUsed> conversation =

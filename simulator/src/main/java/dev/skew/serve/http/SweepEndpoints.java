@@ -75,14 +75,14 @@ final class SweepEndpoints {
                       scenario.displayName(parsed), scenario.text(), parsed.model().number());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               if (order.lastSeed() == null) {
-                throw new Problem(StatusCodes.BAD_REQUEST, "lastSeed is missing: such as 200");
+                throw new Problem(StatusCodes.BAD_REQUEST, "lastSeed is required: an integer such as 200");
               }
               long last = order.lastSeed();
               long count = last - first + 1;
               if (count < 1 || count > MOST_SEEDS) {
                 throw new Problem(
                         StatusCodes.BAD_REQUEST,
-                        "from %d to %d are %d seeds; 1 to %d can be swept"
+                        "seed range %d..%d has size %d; expected 1 to %d seeds"
                             .formatted(first, last, count, MOST_SEEDS))
                     .with("limit", MOST_SEEDS);
               }
@@ -106,7 +106,7 @@ final class SweepEndpoints {
       from = Integer.parseUnsignedInt(call.parameter("from").orElse("0"));
     } catch (NumberFormatException e) {
       return CompletableFuture.failedFuture(
-          new Problem(StatusCodes.BAD_REQUEST, "from is how many to leave out, such as 100"));
+          new Problem(StatusCodes.BAD_REQUEST, "from must be a number of results to skip, such as 100"));
     }
     return JobResponses.of(
         "application/x-ndjson",

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 
+import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Nearest;
@@ -79,7 +80,7 @@ final class TeamEndpoints {
     try {
       return Answers.read("answers", text);
     } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "the answers cannot be read")
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid answers")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     }
   }
@@ -89,22 +90,28 @@ final class TeamEndpoints {
     if (!Trend.DASHBOARDS.contains(name)) {
       throw new Problem(
           StatusCodes.NOT_FOUND,
-          "there is no trend of '" + name + "'" + Nearest.hint(name, Trend.DASHBOARDS));
+          "no trend for dashboard '" + name + "'" + Nearest.hint(name, Trend.DASHBOARDS));
     }
     String scenario =
         call.parameter("scenario")
             .orElseThrow(
                 () ->
                     new Problem(
-                        StatusCodes.BAD_REQUEST, "scenario is missing: such as truth-crisis"));
+                        StatusCodes.BAD_REQUEST, "scenario is required: a name such as truth-crisis"));
+    // An inline scenario may be named like the last part of a built-in one: its runs come first.
     return team.runs(scenario, MOST_RUNS)
+        .thenCompose(
+            runs ->
+                runs.isEmpty()
+                    ? team.runs(scenarios.find(scenario).orElse(scenario), MOST_RUNS)
+                    : CompletableFuture.completedFuture(runs))
         .thenApply(
             runs -> {
-              if (runs.isEmpty() && !scenarios.names().contains(scenario)) {
+              if (runs.isEmpty() && scenarios.find(scenario).isEmpty()) {
                 throw new Problem(
                     StatusCodes.NOT_FOUND,
-                    "no run of '%s' has ended%s"
-                        .formatted(scenario, Nearest.hint(scenario, scenarios.names())));
+                    "no finished runs of scenario '%s'%s"
+                        .formatted(scenario, scenarios.hint(scenario)));
               }
               return Bodies.json(json -> write(json, name, runs));
             });

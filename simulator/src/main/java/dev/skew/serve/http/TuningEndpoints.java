@@ -102,7 +102,7 @@ final class TuningEndpoints {
 
   private TuningOrder read(String id, TuneOrder order) {
     if (order.rules() == null) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "rules is missing: the text of a rule file");
+      throw new Problem(StatusCodes.BAD_REQUEST, "rules is required: the contents of a rule file");
     }
     try {
       Routing routing =
@@ -129,7 +129,7 @@ final class TuningEndpoints {
           order.require() == null ? List.of() : Requirement.parse(order.require()),
           order.alertmanager() != null);
     } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "the rules cannot be judged")
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid rules")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     } catch (IllegalArgumentException e) {
       throw new Problem(StatusCodes.BAD_REQUEST, "require: " + e.getMessage());
@@ -142,7 +142,7 @@ final class TuningEndpoints {
     if (new Rehearsal(new Simulation(), scenario).faults().isEmpty()) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
-          "the scenario has no fault in its timeline, so that there is nothing to find");
+          "the scenario has no faults to detect; add a fault to its timeline");
     }
     return scenario;
   }
@@ -154,7 +154,7 @@ final class TuningEndpoints {
     if (count < 2 || count > MOST_SEEDS) {
       throw new Problem(
               StatusCodes.BAD_REQUEST,
-              "from %d to %d are %d seeds; 2 to %d can be tuned by"
+              "seed range %d..%d has size %d; expected 2 to %d seeds"
                   .formatted(first, last, count, MOST_SEEDS))
           .with("limit", MOST_SEEDS);
     }

@@ -43,10 +43,10 @@ final class WebPage {
   private static final String WITHOUT_BUNDLE =
       """
       <!doctype html><html lang="en"><meta charset="utf-8"><title>Skew</title>
-      <h1>Skew is running, without its web page</h1>
-      <p>This build left the page out: it needs Node.js 20 or later, and npm to fetch libraries. With
-      both, build again: <code>mvn -pl visualizer,simulator -Dmaven.test.skip=true package</code>.
-      <p>Everything else works: <a href="/docs">what can be asked over HTTP</a>.
+      <h1>Skew is running without the web UI</h1>
+      <p>This build does not include the web UI. Install Node.js 20 or later and npm, then rebuild:
+      <code>mvn -pl visualizer,simulator -Dmaven.test.skip=true package</code>.
+      <p>The <a href="/docs">HTTP API</a> is available.
       </html>
       """;
 
@@ -97,7 +97,7 @@ final class WebPage {
                 () ->
                     new Problem(
                         StatusCodes.NOT_FOUND,
-                        "the page has no such file; load it again, it may be newer"));
+                        "unknown asset; reload the web UI, which may have been upgraded"));
     return Answers.now(
         HttpResponse.create()
             .addHeader(RawHeader.create("Cache-Control", "public, max-age=31536000, immutable"))

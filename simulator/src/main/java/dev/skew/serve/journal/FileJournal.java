@@ -68,7 +68,7 @@ final class FileJournal extends JournalSettings {
 
   private JournalException inUse() {
     return new JournalException(
-        folder + ": another server uses it; stop that one, or name another folder");
+        folder + ": in use by another server; stop that server or use a different --data directory");
   }
 
   @Override
@@ -115,8 +115,8 @@ final class FileJournal extends JournalSettings {
         file
             + ": "
             + switch (reason.getErrorCode()) {
-              case READONLY, CANTOPEN -> "cannot be written; name a folder where it can be";
-              case NOTADB -> "is not a database; move it away, or name another folder";
+              case READONLY, CANTOPEN -> "not writable; choose a writable directory with --data";
+              case NOTADB -> "not a SQLite database; move the file or use a different --data directory";
               default -> reason.getMessage();
             });
   }

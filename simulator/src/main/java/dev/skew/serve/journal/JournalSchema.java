@@ -43,8 +43,8 @@ public final class JournalSchema {
       connection.commit();
       if (version > VERSION) {
         throw new JournalException(
-            "%s: was made by a newer Skew (version %d of the tables, this one knows %d); %s"
-                .formatted(settings, version, VERSION, "start that one, or name another database"));
+            "%s: created by a newer Skew (schema version %d; this version supports up to %d); %s"
+                .formatted(settings, version, VERSION, "upgrade Skew or use a different database"));
       }
     } catch (SQLException e) {
       throw settings.explain(e);

@@ -52,7 +52,7 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
       throw new JournalException(
           SECTION + ".kind: must be file or postgresql, got \"" + kind + "\"");
     } catch (ConfigException.WrongType e) {
-      throw new JournalException("wrongly configured: " + e.getMessage());
+      throw new JournalException("invalid configuration: " + e.getMessage());
     }
   }
 
@@ -60,7 +60,7 @@ public abstract sealed class JournalSettings permits FileJournal, PostgresJourna
     List<String> paths = Stream.of(keys).map(key -> SECTION + "." + key).toList();
     List<String> missing = paths.stream().filter(path -> !config.hasPath(path)).toList();
     if (!missing.isEmpty()) {
-      throw new JournalException("not configured: " + String.join(", ", missing));
+      throw new JournalException("missing settings: " + String.join(", ", missing));
     }
     return paths.stream().map(config::getString).toList();
   }

@@ -27,7 +27,7 @@ final class PostgresJournal extends JournalSettings {
     if (!parts.matches()) {
       // What was given is not repeated, since it may hold a password.
       throw new JournalException(
-          "the journal's url must look like jdbc:postgresql://host:5432/database");
+          "skew.journal.url must have the form jdbc:postgresql://host:5432/database");
     }
     this.url = url;
     this.user = user;
@@ -82,11 +82,11 @@ final class PostgresJournal extends JournalSettings {
     String state = String.valueOf(reason.getSQLState());
     String why = reason.getMessage();
     if (state.startsWith("08")) {
-      why = "cannot be reached; is PostgreSQL running there?";
+      why = "cannot connect; check that PostgreSQL is running and reachable";
     } else if (state.equals("28P01")) {
-      why = "refuses the password of user " + user;
+      why = "password authentication failed for user " + user;
     } else if (state.equals("3D000")) {
-      why = "there is no such database; create it first";
+      why = "the database does not exist; create it first";
     }
     return new JournalException(place + ": " + why);
   }

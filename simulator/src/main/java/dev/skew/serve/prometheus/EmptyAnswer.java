@@ -66,7 +66,7 @@ final class EmptyAnswer {
     }
     if (expression instanceof Call call
         && call.arguments().stream().anyMatch(MatrixSelector.class::isInstance)) {
-      return Optional.of("there are too few samples in the window of " + call.function().name());
+      return Optional.of("too few samples in the range of " + call.function().name());
     }
     if (!(expression instanceof Binary binary)) {
       return Optional.empty();
@@ -75,11 +75,11 @@ final class EmptyAnswer {
       return Optional.of(ofThreshold(binary));
     }
     if (binary.operator() == BinaryOperator.UNLESS) {
-      return Optional.of("all that is on the left of unless is on the right as well");
+      return Optional.of("every series on the left of unless has a match on the right");
     }
     return Optional.of(
         binary.operator().isComparison() && !isEmpty(answers.apply(asBool(binary)))
-            ? "no value is %s its partner on the right".formatted(binary.operator().symbol())
+            ? "no value is %s the matching value on the right".formatted(binary.operator().symbol())
             : ofPartners(binary));
   }
 
@@ -96,15 +96,15 @@ final class EmptyAnswer {
     String condition =
         isLeft
             ? "is " + operator + " " + PromqlEngine.format(binary.right())
-            : "fits " + PromqlEngine.format(binary.left()) + " " + operator;
+            : "satisfies " + PromqlEngine.format(binary.left()) + " " + operator;
     return values.getCount() == 0
         ? "no value %s: all are NaN".formatted(condition)
         : "no value %s: %s"
             .formatted(
                 condition,
                 values.getMin() == values.getMax()
-                    ? "it is " + number(values.getMin())
-                    : "they go from %s to %s"
+                    ? "the value is " + number(values.getMin())
+                    : "values range from %s to %s"
                         .formatted(number(values.getMin()), number(values.getMax())));
   }
 
@@ -125,10 +125,10 @@ final class EmptyAnswer {
     }
     String start = "no series on the left of " + binary.operator().symbol();
     if (apart.isEmpty()) {
-      return start + " has all labels of one on the right";
+      return start + " has the same label set as a series on the right";
     }
     String advice = shared.isEmpty() ? "" : "; try on (" + String.join(", ", shared) + ")";
-    return start + " has a partner: they differ in " + String.join(", ", apart) + advice;
+    return start + " has a match on the right: the labels differ in " + String.join(", ", apart) + advice;
   }
 
   /** The labels that must agree. */

@@ -62,17 +62,17 @@ final class MissingSeries {
     String metric = selector.metric();
     List<Series> family = select(List.of(LabelMatcher.equal(Labels.NAME, metric)));
     if (metric.isEmpty()) {
-      return Optional.of("no series has all of these labels");
+      return Optional.of("no series matches all of these labels");
     }
     if (family.isEmpty()) {
-      return Optional.of("there is no metric " + metric + near(metric));
+      return Optional.of("unknown metric " + metric + near(metric));
     }
     for (LabelMatcher each : selector.matchers()) {
       if (family.stream().noneMatch(series -> each.matches(series.labels()))) {
-        return Optional.of("no %s has %s; %s".formatted(metric, each, valuesOf(each, family)));
+        return Optional.of("no series of %s matches %s; %s".formatted(metric, each, valuesOf(each, family)));
       }
     }
-    return Optional.of("no single %s has all of these labels".formatted(metric));
+    return Optional.of("no series of %s matches all of these labels".formatted(metric));
   }
 
   private List<Series> select(List<LabelMatcher> matchers) {
@@ -90,12 +90,12 @@ final class MissingSeries {
     family.forEach(each -> values.add(each.labels().get(matcher.name())));
     values.remove("");
     if (values.isEmpty()) {
-      return "it has no label " + matcher.name();
+      return "the metric has no label " + matcher.name();
     }
     List<String> first = new ArrayList<>(values.stream().limit(FEW).toList());
     if (values.size() > FEW) {
       first.add("...");
     }
-    return "there are " + String.join(", ", first);
+    return "existing values: " + String.join(", ", first);
   }
 }

@@ -69,7 +69,7 @@ record Parameters(Map<String, List<String>> values) {
     String text = text(name);
     if (!text.matches("[0-9]{0,9}")) {
       throw ApiException.ofParameter(
-          name, "must be a whole number, 0 for no limit, got \"%s\"".formatted(text));
+          name, "must be a non-negative integer (0 for no limit), got \"%s\"".formatted(text));
     }
     return text.isEmpty() ? 0 : Integer.parseInt(text);
   }

@@ -66,7 +66,7 @@ final class Remarks {
     List<String> remarks = new ArrayList<>();
     missing
         .in(rule.rule().expression())
-        .ifPresent(reason -> remarks.add("cannot be true: " + reason.words()));
+        .ifPresent(reason -> remarks.add("returns no data: " + reason.words()));
     RuleLint.findings(rule.rule(), rule.group(), scrapeMillis)
         .forEach(each -> remarks.add(words(each)));
     return remarks;

@@ -24,7 +24,7 @@ record RuleFilter(
     String type = parameters.text("type");
     if (!List.of("", "alert", "record").contains(type)) {
       throw ApiException.ofParameter(
-          "type", "not supported value \"%s\"; alert and record are".formatted(type));
+          "type", "not supported value \"%s\"; expected alert or record".formatted(type));
     }
     String excluded = parameters.text("exclude_alerts");
     if (!List.of("", "true", "false").contains(excluded)) {
@@ -59,7 +59,7 @@ record RuleFilter(
     if (first < 0) {
       throw ApiException.ofParameter(
           "group_next_token",
-          "there is no group \"%s\"; begin again without it".formatted(nextToken));
+          "unknown group \"%s\"; restart pagination without a token".formatted(nextToken));
     }
     return first;
   }

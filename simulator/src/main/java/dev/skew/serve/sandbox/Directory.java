@@ -108,10 +108,9 @@ public final class Directory
                                     StatusReply.error(
                                         new SandboxException(
                                             SandboxException.Kind.CONFLICT,
-                                            "there are "
+                                            "the sandbox limit of "
                                                 + enter.most()
-                                                + " sandboxes, as many as there may be; delete one,"
-                                                + " or raise skew.limits.sandboxes"))));
+                                                + " has been reached; delete a sandbox or" + " raise skew.limits.sandboxes"))));
               }
               return Effect()
                   .persist(new Entered(enter.entry()))

@@ -49,7 +49,7 @@ public final class EventFeed {
       } catch (NumberFormatException e) {
         // said below
       }
-      throw new IllegalArgumentException("an event's id is a number such as 17, got " + text);
+      throw new IllegalArgumentException("event id must be a number such as 17, got " + text);
     }
 
     @Override

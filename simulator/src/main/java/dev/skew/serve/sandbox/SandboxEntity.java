@@ -214,7 +214,7 @@ public final class SandboxEntity
 
   private Effect<SandboxEvent, SandboxState> onCreate(SandboxState state, Create command) {
     if (state.exists()) {
-      return refuse(command.replyTo(), Kind.CONFLICT, "there is a sandbox " + id + " already");
+      return refuse(command.replyTo(), Kind.CONFLICT, "sandbox " + id + " already exists");
     }
     return store(
             new SandboxEvent.Created(command.plan(), command.pace(), command.past()),
@@ -246,7 +246,7 @@ public final class SandboxEntity
 
   private Effect<SandboxEvent, SandboxState> onStrayed(SandboxState state, Strayed question) {
     return refuse(
-        question.replyTo(), Kind.MOVED, "the sandbox has moved to another server; ask again");
+        question.replyTo(), Kind.MOVED, "the sandbox has moved to another server; retry");
   }
 
   /**
@@ -284,7 +284,7 @@ public final class SandboxEntity
       return refuse(
           command.replyTo(),
           Kind.CONFLICT,
-          "another command was given under the id " + command.id()); // not which: it may be a fault
+          "a different command already has the id " + command.id()); // not which: it may be a fault
     }
     running.tell(new WorldActor.Look<>(there -> there.outcomeOf(number), command.replyTo()));
     return Effect().none();
@@ -362,7 +362,7 @@ public final class SandboxEntity
 
   private Effect<SandboxEvent, SandboxState> onSay(SandboxState state, Say command) {
     if (state.score() != null) {
-      return refuse(command.replyTo(), Kind.CONFLICT, "the drill is over and its score is final");
+      return refuse(command.replyTo(), Kind.CONFLICT, "the drill has ended and its score is final");
     }
     // Concurrent callers read the clock in one order and can arrive here in another.
     Saying said = command.saying();
@@ -385,7 +385,7 @@ public final class SandboxEntity
       return refuse(command.replyTo());
     }
     if (command.sayings() != state.handling().sayings().size()) {
-      return refuse(command.replyTo(), Kind.CONFLICT, "a claim arrived during scoring");
+      return refuse(command.replyTo(), Kind.CONFLICT, "a diagnosis was submitted during scoring");
     }
     return store(new SandboxEvent.Finished(command.score()), command.replyTo())
         .thenRun(() -> command.replyTo().tell(StatusReply.success(command.score())));
@@ -463,8 +463,7 @@ public final class SandboxEntity
     refuse(
         storingFor,
         Kind.UNSTORED,
-        "the journal cannot be written just now, and nobody knows whether it was done; ask again,"
-            + " a command under the same id");
+        "the journal is not writable and the outcome is unknown; retry, using the same id for a" + " command");
   }
 
   /** Only the world is unloaded: stopping the entity would lose the requests in its mailbox. */
@@ -483,7 +482,7 @@ public final class SandboxEntity
       return refuse(replyTo, failure);
     }
     leaveSoon();
-    return refuse(replyTo, Kind.UNKNOWN, "there is no sandbox " + id);
+    return refuse(replyTo, Kind.UNKNOWN, "unknown sandbox " + id);
   }
 
   private Effect<SandboxEvent, SandboxState> refuse(

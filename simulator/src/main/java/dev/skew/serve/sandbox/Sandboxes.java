@@ -130,7 +130,7 @@ public final class Sandboxes {
       String id, Function<ActorRef<StatusReply<T>>, Command> question, Duration patience) {
     if (!IS_ID.test(id)) {
       return CompletableFuture.failedFuture(
-          new SandboxException(SandboxException.Kind.UNKNOWN, "there is no sandbox " + id));
+          new SandboxException(SandboxException.Kind.UNKNOWN, "unknown sandbox " + id));
     }
     return AskPattern.askWithStatus(
         region,

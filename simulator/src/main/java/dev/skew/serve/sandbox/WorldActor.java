@@ -258,7 +258,7 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
 
   private static SandboxException over() {
     return new SandboxException(
-        Kind.CONFLICT, "the run is over; fork it to try what else could be done");
+        Kind.CONFLICT, "the run has ended; fork it to try other commands");
   }
 
   private void perform(Perform perform) {
@@ -271,7 +271,7 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
       Done done = world.perform(perform.line(), perform.byTrainer());
       perform.replyTo().tell(StatusReply.success(done));
     } catch (FaultSyntaxException e) {
-      throw new IllegalStateException("a line was stored that nobody understands", e);
+      throw new IllegalStateException("a stored command is invalid", e);
     }
   }
 

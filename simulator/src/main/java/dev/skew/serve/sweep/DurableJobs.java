@@ -148,7 +148,7 @@ public final class DurableJobs {
     }
 
     private SandboxException unknown() {
-      return new SandboxException(Kind.UNKNOWN, "there is no " + key.id());
+      return new SandboxException(Kind.UNKNOWN, "unknown " + key.id());
     }
 
     /** Returns nothing if the job has finished or does not answer. */

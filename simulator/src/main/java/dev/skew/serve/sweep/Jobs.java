@@ -70,7 +70,7 @@ final class Jobs {
             listing -> {
               Set<ActorRef<T>> found = listing.getServiceInstances(key);
               if (found.isEmpty()) {
-                throw new SandboxException(Kind.UNKNOWN, "there is no " + key.id());
+                throw new SandboxException(Kind.UNKNOWN, "unknown " + key.id());
               }
               return AskPattern.ask(
                   found.iterator().next(), question::apply, PATIENCE, system.scheduler());

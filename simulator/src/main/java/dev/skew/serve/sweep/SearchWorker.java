@@ -82,7 +82,7 @@ final class SearchWorker {
     } catch (NothingToSearchException | BadFileException e) {
       work.tell(true, e.getMessage(), null);
     } catch (RuntimeException e) {
-      work.tell(true, "a mistake in the program has ended the search; its log says more", null);
+      work.tell(true, "the search failed with an internal error; see the server log", null);
       throw e;
     }
   }

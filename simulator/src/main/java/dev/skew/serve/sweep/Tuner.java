@@ -104,14 +104,14 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
   }
 
   private Behavior<Command> onFailed(Failed failed) {
-    getContext().getLog().error("tuning {} has failed", order.id(), failed.cause());
-    end("seed %d could not be lived through".formatted(order.seeds().first() + done));
+    getContext().getLog().error("tuning {} failed", order.id(), failed.cause());
+    end("the run with seed %d failed; see the server log".formatted(order.seeds().first() + done));
     return this;
   }
 
   private Behavior<Command> onCancel(Cancel cancel) {
     if (!isOver) {
-      end("it was cancelled");
+      end("the job was canceled");
     }
     return tell(cancel.replyTo());
   }

@@ -55,10 +55,10 @@ final class ServerProcess implements AutoCloseable {
     BufferedReader out =
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     String line = String.valueOf(out.readLine());
-    if (!line.startsWith("Skew answers at ")) {
+    if (!line.startsWith("Skew is listening on ")) {
       throw new AssertionError("the server said " + line);
     }
-    return new ServerProcess(process, URI.create(line.replaceFirst(".* (http[^,]*),.*", "$1")));
+    return new ServerProcess(process, URI.create(line.replaceFirst(".* (http[^ ]*) .*", "$1")));
   }
 
   /** The answer; empty when there was none, or a refusal. */
