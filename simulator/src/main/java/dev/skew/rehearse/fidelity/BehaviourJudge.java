@@ -65,8 +65,8 @@ final class BehaviourJudge {
     }
     add(
         1,
-        "the election timer counts ticks: first campaigns from 0.8 s to 2 s, earlier with more"
-            + " survivors",
+        "the election timer is tick-based: the first campaign starts after 0.8 to 2 "
+ + "s, sooner with more surviving members",
         least(first) >= 799 && most(first) <= 2_100,
         "first campaigns at %s",
         range(first));
@@ -88,7 +88,8 @@ final class BehaviourJudge {
     double[] ignored = evidence.values(Failover.class, pair, "lease_ignored_votes");
     add(
         2,
-        "voters that heard the leader lately ignore campaigns, so failover takes one round or three",
+        "voters with recent leader contact ignore vote requests, so failover takes "
+ + "one round or three",
         most(campaigns) >= 3 && most(ignored) >= 1 && median(more) - median(once) > 500,
         "%s of elections in one campaign, %s in three or more; leader after %.0f or %.0f ms;"
             + " votes ignored in %s",
@@ -107,7 +108,7 @@ final class BehaviourJudge {
       if (toLeader.length > 0) {
         add(
             3,
-            "after a campaign the leader is there one round trip later",
+            "a leader is elected one round trip after the winning campaign starts",
             median(toLeader) >= roundTrip && median(toLeader) <= roundTrip + 5,
             "%s: %s at a round trip of %.0f ms",
             experiment.name(),
@@ -128,9 +129,9 @@ final class BehaviourJudge {
     double[] silent = stop.length > 0 ? stop : isolate;
     add(
         4,
-        "a reset connection does not speed up failover",
+        "a connection reset does not speed up failover",
         Math.abs(median(crash) - median(silent)) < 0.15 * median(silent),
-        "first campaign, medians: crash %.0f, stop %.0f, isolate %.0f ms",
+        "median time to first campaign: crash %.0f, stop %.0f, isolate %.0f ms",
         median(crash),
         median(stop),
         median(isolate));
@@ -158,8 +159,8 @@ final class BehaviourJudge {
     boolean reads = read.length == 0 || (least(read) >= 7_000 && most(read) < 14_100);
     add(
         7,
-        "an isolated leader steps down after 1 to 2 s and meanwhile two claim to lead; a put on it"
-            + " fails after 7 s, a read after 7 to 14 s",
+        "an isolated leader steps down after 1 to 2 s and can overlap with its "
+ + "successor; puts to it fail after 7 s, reads after 7 to 14 s",
         least(down) >= 990 && most(down) <= 2_100 && most(overlap) > 0 && waits && reads,
         "stepped down after %s; two leaders in %s of trials, longest %.0f ms; put %s; put without"
             + " a leader %s; read %s",
@@ -179,7 +180,7 @@ final class BehaviourJudge {
     }
     add(
         8,
-        "without pre-vote a rejoining member disrupts; with pre-vote it does not",
+        "a rejoining member disrupts the cluster unless pre-vote is enabled",
         median(gap) > 1_000 && (gentle.length == 0 || most(gentle) < 500),
         "write outage after heal %s; with pre-vote %s",
         range(gap),
@@ -207,10 +208,11 @@ final class BehaviourJudge {
         evidence.values(Partition.class, e -> !e.cluster().preVote(), "catch_up_revision");
     add(
         9,
-        "after heal peers redial for up to 1.1 s, the stale members campaign in vain, then an"
-            + " up-to-date one wins",
+        "after a partition heals, peers take up to 1.1 s to reconnect, stale members "
+ + "lose their elections, and an up-to-date member wins",
         most(lost) > 300 && most(lost) < 1_400 && most(futile) >= 1 && median(catchUp) > 1_500,
-        "majority disturbed after %s; %.1f campaigns of stale members a run; caught up after %s",
+        "majority lost its leader after %s; %.1f failed campaigns per run; caught up "
+ + "after %s",
         range(lost),
         mean(futile),
         range(catchUp));
@@ -232,10 +234,11 @@ final class BehaviourJudge {
             "minority_puts_found_after_heal");
     add(
         10,
-        "a put that failed at its client may exist after heal, when it was forwarded to a leader"
-            + " that had stepped down",
+        "a failed put can still commit after the partition heals if it was forwarded "
+ + "to a leader that had stepped down",
         most(ghosts) >= 1,
-        "found in %s of runs with the leader cut off, %.1f a run; %.1f a run otherwise",
+        "seen in %s of runs with the leader partitioned, %.1f per run; %.1f per run "
+ + "otherwise",
         percent(share(ghosts, n -> n > 0)),
         mean(ghosts),
         mean(others));
@@ -249,9 +252,9 @@ final class BehaviourJudge {
     double[] serving = evidence.values(Failover.class, "restart_to_serving");
     add(
         11,
-        "a crash and restart changes neither term nor leader",
+        "restarting a crashed member changes neither the term nor the leader",
         most(delta) == 0,
-        "term moved by at most %.0f in %d restarts; serving after %s",
+        "term increased by at most %.0f in %d restarts; serving after %s",
         most(delta),
         delta.length,
         range(serving));
@@ -269,11 +272,11 @@ final class BehaviourJudge {
     double[] changes = evidence.values(WriterTimeline.class, "leader_changes_of_a_survivor");
     add(
         12,
-        "leader changes count new leaders only and begin at 1 after a restart; a scrape a second"
-            + " may never show a member without a leader",
+        "the leader change counter counts only new leaders and is 1 after a restart; "
+ + "a 1 s scrape interval can miss a leaderless period",
         most(sinceRestart) == 1 && least(sinceRestart) == 1 && least(scraped) == 0,
-        "after restart %.0f; no scrape without leader in %s of runs; a survivor lost a leader"
-            + " %.1f times and saw %.1f new ones",
+        "counter after restart %.0f; no scrape saw a leaderless member in %s of runs;"
+ + " a surviving member lost its leader %.1f times and saw %.1f new leaders",
         median(sinceRestart),
         percent(share(scraped, n -> n == 0)),
         mean(losses),
@@ -290,7 +293,7 @@ final class BehaviourJudge {
         13,
         "the status API does not show the term of an isolated candidate",
         most(shown) == 0 && least(hidden) >= 1,
-        "shown: %.0f above the start, real: %.0f to %.0f above",
+        "term increase: %.0f reported, %.0f to %.0f actual",
         most(shown),
         least(hidden),
         most(hidden));
@@ -317,14 +320,15 @@ final class BehaviourJudge {
     double looks = 1 + Math.floor(4 * experiment.cluster().oneWayMillis() / HEARTBEAT_MILLIS);
     add(
         14,
-        "move-leader takes as many heartbeat intervals as four delays touch, to the leader itself"
-            + " nothing, to an unreachable member until the client gives up",
+        "move-leader takes four one-way delays, rounded up to a heartbeat interval; "
+ + "it returns immediately for the current leader and times out for an "
+ + "unreachable member",
         median(rpc) >= looks * HEARTBEAT_MILLIS
             && median(rpc) < looks * HEARTBEAT_MILLIS + 10
             && most(itself) < 50
             && least(nobody) >= 5_000
             && least(stays) == 1,
-        "%s; to itself %s; to nobody %s",
+        "%s; to the current leader %s; to an unreachable member %s",
         range(rpc),
         range(itself),
         range(nobody));
@@ -343,10 +347,10 @@ final class BehaviourJudge {
           renewed.length == 0 || (least(renewed) >= ttl + 990 && most(renewed) <= ttl + 1_700);
       add(
           16,
-          "a lease lives its time and up to half a second, and from a new leader on its whole time"
-              + " again and an election time-out",
+          "a lease expires about 0.5 s after its TTL at the latest; a new leader renews"
+ + " it for the full TTL plus an election timeout",
           least(steady) >= ttl && most(steady) <= ttl + 650 && extended,
-          "steady %s; after a new leader %s",
+          "stable leader %s; after a leader change %s",
           range(steady),
           range(renewed));
       return;

@@ -47,7 +47,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
                 + header.size()
                 + " fields as in the header, found "
                 + record.fields().size()
-                + (record.last() ? "; the file seems to be cut here" : ""));
+                + (record.last() ? "; the file may be truncated" : ""));
       }
     }
     return new CsvTable(name, header, rows);
@@ -64,7 +64,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
     }
     for (int i = 0; i < header.size(); i++) {
       if (header.indexOf(header.get(i)) != i) {
-        problems.add(name, 1, "column \"" + header.get(i) + "\" is there twice");
+        problems.add(name, 1, "column \"" + header.get(i) + "\" is duplicated; remove one");
         complete = false;
       }
     }
@@ -120,7 +120,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
             file,
             line,
             column
-                + ": expected a whole number from "
+                + ": expected an integer from "
                 + least
                 + " to "
                 + most
@@ -222,7 +222,7 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
           return value.toString();
         }
       }
-      problems.add(name, openedAt, "a quote is opened and never closed; the file seems to be cut");
+      problems.add(name, openedAt, "unterminated quote; the file may be truncated");
       return value.toString();
     }
   }

@@ -82,7 +82,7 @@ final class Evidence {
   /** "least, median, most of n" in milliseconds. */
   static String range(double[] sorted) {
     return sorted.length == 0
-        ? "nothing measured"
+        ? "no samples"
         : String.format(
             Locale.ROOT,
             "%.1f to %.1f ms, median %.1f (n %d)",

@@ -23,7 +23,7 @@ final class FidelityText {
       }
       text.append(row(one));
     }
-    text.append("\nBehaviours\n");
+    text.append("\nBehaviors\n");
     for (Behaviour behaviour : report.behaviours()) {
       text.append(
           line(
@@ -36,11 +36,11 @@ final class FidelityText {
     long happened = report.behaviours().stream().filter(Behaviour::happened).count();
     return text.append(
             line(
-                "%nKS: largest gap of the two distributions. p: how often chance puts them as far"
-                    + " apart;%nrequests that followed one another are compared run by run%n"
-                    + "%d rows needed the test, %d are off; a perfect simulation would have as many off"
-                    + " in %s %% of all studies%n"
-                    + "%n%d of %d metrics within bounds, %d of %d behaviours happened%n%s%n",
+                "%nKS: Kolmogorov-Smirnov distance. p: p-value (sequential requests are "
+ + "compared per run).%nOutside the percentile tolerance: %d; significantly "
+ + "different (OFF): %d.%nAn exact model would have at least as many OFF in %s "
+ + "%% of studies.%n%n%d of %d metrics within bounds, %d of %d behaviors "
+ + "reproduced%n%s%n",
                 report.tested().size(),
                 report.off().size(),
                 number(report.chanceOfAsManyOff() * 100, 0),
@@ -49,8 +49,8 @@ final class FidelityText {
                 happened,
                 report.behaviours().size(),
                 report.passes()
-                    ? "What differs is no more than chance explains."
-                    : "More differs than chance explains."))
+                    ? "Passed: the differences are consistent with sampling error."
+                    : "FAILED: the simulation differs significantly from the recordings."))
         .toString();
   }
 

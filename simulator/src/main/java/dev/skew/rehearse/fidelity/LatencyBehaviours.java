@@ -72,10 +72,12 @@ final class LatencyBehaviours {
     if (cells > 0) {
       add(
           5,
-          "a put through the leader takes two delays and 1 to 2.5 ms, through a follower four and 2"
-              + " to 3.5 ms; reads likewise without the disk; a serializable read is local",
+          "a put takes two one-way delays plus 1 to 2.5 ms through the leader, four "
+ + "plus 2 to 3.5 ms through a follower; linearizable reads skip the disk write;"
+ + " serializable reads are local",
           all,
-          "beyond the delays (put leader, follower, read leader, follower, local) %s",
+          "overhead in ms (leader put, follower put, leader read, follower read, local "
+ + "read): %s",
           seen);
     }
   }
@@ -115,11 +117,12 @@ final class LatencyBehaviours {
     boolean hidden = clean.length == 0 || median(worst) - median(clean) < 2.5;
     add(
         6,
-        "the quorum hides loss from the median; the tail comes from TCP, near 20 to 200 ms and again"
-            + " beyond its least retransmission time-out; the leader stays",
+        "the quorum masks packet loss at the median; TCP retransmissions cause tail "
+ + "latency at 20 to 200 ms and above the minimum retransmission timeout; the "
+ + "leader is stable",
         hidden && (heavy.length == 0 || p99 > 150) && calm >= SHARE_OF_CALM_RUNS,
-        "medians %.1f without, %.1f light, %.1f heavy loss; 90th and 99th percentile %.0f and"
-            + " %.0f ms; no campaign in %s of runs",
+        "median %.1f ms with no loss, %.1f with light loss, %.1f with heavy loss; p90"
+ + " %.0f ms, p99 %.0f ms; no election in %s of runs",
         median(clean),
         median(light),
         median(heavy),
@@ -147,11 +150,11 @@ final class LatencyBehaviours {
     boolean dear = leads.length == 0 || median(leads) > 150;
     add(
         15,
-        "a slow follower costs other clients nothing and causes no election; a slow leader costs"
-            + " every put a slow round trip",
+        "a slow follower does not affect other members' clients or trigger an "
+ + "election; a slow leader adds a slow round trip to every put",
         cheap && dear && most(terms) == 0,
-        "put through the leader beside a slow follower %.1f ms, through the slow follower %.0f,"
-            + " through a slow leader %.0f; campaigns %.0f",
+        "median put latency: %.1f ms through the leader with a slow follower, %.0f "
+ + "through the slow follower, %.0f through a slow leader; term changes %.0f",
         median(fast),
         median(through),
         median(leads),

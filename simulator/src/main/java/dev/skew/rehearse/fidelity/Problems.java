@@ -19,7 +19,7 @@ final class Problems {
     if (inLastFile <= MOST_PER_FILE) {
       messages.add(file + ":" + line + ": " + message);
     } else if (inLastFile == MOST_PER_FILE + 1) {
-      messages.add(file + ": and more of the same kind");
+      messages.add(file + ": further errors omitted");
     }
   }
 

@@ -34,7 +34,7 @@ public final class RecordingFolder {
   public static RecordingFolder read(Path folder) {
     Problems problems = new Problems();
     if (!Files.isDirectory(folder)) {
-      problems.add(folder.toString(), "is no folder; give the folder that holds the recordings");
+      problems.add(folder.toString(), "not a directory; specify the directory that contains the recordings");
       problems.throwIfAny();
     }
     Map<String, String> texts = new LinkedHashMap<>();
@@ -46,7 +46,7 @@ public final class RecordingFolder {
     }
     if (texts.isEmpty()) {
       problems.add(
-          folder.toString(), "holds no recording; known file names are " + RecordingFile.names());
+          folder.toString(), "no recordings found; expected one or more of " + RecordingFile.names());
     }
     RecordingFolder read = parse(texts, problems);
     problems.throwIfAny();
@@ -76,7 +76,7 @@ public final class RecordingFolder {
   private static String textOf(Path file, String name, Problems problems) {
     try {
       if (Files.size(file) > MOST_BYTES) {
-        problems.add(name, "is larger than " + MOST_BYTES + " bytes");
+        problems.add(name, "exceeds the size limit of " + MOST_BYTES + " bytes");
         return "";
       }
       return Files.readString(file, StandardCharsets.UTF_8);

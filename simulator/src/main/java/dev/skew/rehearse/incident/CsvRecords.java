@@ -35,7 +35,7 @@ final class CsvRecords {
           "",
           text.isEmpty()
               ? "is empty; a timeline needs rows with at least datetime and message"
-              : "the first line must name the fields, among them datetime or offset_s, got "
+              : "the header must include datetime or offset_s, got "
                   + Nodes.shorten(String.join(",", names)));
       return records;
     }
@@ -53,7 +53,8 @@ final class CsvRecords {
             first.line(),
             first.column(),
             "",
-            "has %d fields, the first line names %d; a comma within a field needs quotes around it"
+            ("wrong number of fields: got %d, expected %d as in the header; quote fields "
+ + "that contain commas")
                 .formatted(values.size(), names.size()));
       }
     }
@@ -110,7 +111,7 @@ final class CsvRecords {
         return value.append(plain()).toString();
       }
     }
-    problems.add(openedLine, openedColumn, "", "a quote is opened here and never closed");
+    problems.add(openedLine, openedColumn, "", "unterminated quote; add the closing quote");
     return value.toString();
   }
 }

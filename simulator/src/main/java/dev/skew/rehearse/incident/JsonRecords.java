@@ -54,11 +54,11 @@ final class JsonRecords {
       json.nextToken();
       value(json, linesBefore);
       if (json.nextToken() != null) {
-        report(json.currentTokenLocation(), linesBefore, "one object a line, this is a second one");
+        report(json.currentTokenLocation(), linesBefore, "unexpected second value; write one object per line");
       }
     } catch (JsonProcessingException wrong) {
       String reason = wrong.getOriginalMessage().replaceFirst("(?s) \\(start marker.*", "");
-      report(wrong.getLocation(), linesBefore, "is not JSON: " + reason);
+      report(wrong.getLocation(), linesBefore, "invalid JSON: " + reason);
     } catch (IOException e) {
       throw new UncheckedIOException(e); // of a text that is in memory
     }
@@ -92,7 +92,7 @@ final class JsonRecords {
       Field field =
           new Field(linesBefore + place.getLineNr(), place.getColumnNr(), JSON.readTree(json));
       if (fields.put(name, field) != null) {
-        problems.add(field.line(), field.column(), name, "is there twice; keep one");
+        problems.add(field.line(), field.column(), name, "duplicate field; remove one");
       }
     }
     if (!isList) {

@@ -76,10 +76,10 @@ public record Reenactment(List<Moment> moments) {
             each.line(),
             1,
             "fault",
-            "would be done %s s after the run began, which lasts %s; let the incident begin at"
+            "falls at %s s, outside the run (0s to %s);"
                     .formatted(
                         Seconds.text(atNanos), Quantities.duration(Duration.ofNanos(endNanos)))
-                + " another instant, or make the scenario longer");
+                + " change --begins or increase the scenario's duration");
       }
     }
     problems.throwIfAny();
@@ -110,7 +110,7 @@ public record Reenactment(List<Moment> moments) {
       }
     }
     moments.addAll(alerts(monitoring.alerts(Routing.usual(), report.virtualNanos())));
-    moments.add(new Moment(report.virtualNanos(), null, "the run ends", null));
+    moments.add(new Moment(report.virtualNanos(), null, "end of the run", null));
     moments.sort(Comparator.comparingLong(Moment::atNanos));
     return new Reenactment(moments);
   }
@@ -130,7 +130,7 @@ public record Reenactment(List<Moment> moments) {
   private static Moment compared(
       Row row, Measured measured, long atNanos, Report report, Monitoring monitoring) {
     if (atNanos < 0 || atNanos > report.virtualNanos()) {
-      return new Moment(atNanos, row, "not within the run", null);
+      return new Moment(atNanos, row, "outside the run", null);
     }
     PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
     try {
@@ -148,14 +148,14 @@ public record Reenactment(List<Moment> moments) {
             ? valued(row, atNanos, vector.samples().get(0).value())
             : new Moment(atNanos, row, found == 0 ? "no such series" : many(found), null);
       }
-      return new Moment(atNanos, row, "no number, but a " + result.type().words(), null);
+      return new Moment(atNanos, row, "expected a single value, got a " + result.type().words(), null);
     } catch (PromqlException e) {
       return new Moment(atNanos, row, String.valueOf(e.getMessage()), null);
     }
   }
 
   private static String many(int found) {
-    return found + " series; name one by its labels, or their sum";
+    return found + " series match; add label matchers or aggregate them";
   }
 
   private static Moment valued(Row row, long atNanos, double value) {

@@ -73,12 +73,12 @@ final class RowReader {
       reject(fields, "offset_s", "must be seconds since the incident began, got " + offset);
     }
     if (fields.get("datetime") == null && fields.get("offset_s") == null) {
-      reject(fields, "datetime", "is missing; a row needs it, or offset_s");
+      reject(fields, "datetime", "is missing; each row requires datetime or offset_s");
     }
     if (fields.get("message") == null
         && fields.get("fault") == null
         && fields.get("metric") == null) {
-      reject(fields, "message", "is missing; a row needs it, or a fault, or a metric");
+      reject(fields, "message", "is missing; each row requires message, fault or metric");
     }
     Row row =
         new Row(
@@ -118,7 +118,7 @@ final class RowReader {
     try {
       Instant datetime = OffsetDateTime.parse(text).toInstant();
       if (datetime.isAfter(now)) {
-        reject(fields, "datetime", text + " is in the future; a timeline tells what has happened");
+        reject(fields, "datetime", text + " is in the future; check the date and time zone");
       }
       return datetime;
     } catch (DateTimeException e) {
@@ -126,9 +126,9 @@ final class RowReader {
           fields,
           "datetime",
           isWithoutZone(text)
-              ? "has no zone; write %sZ if that is UTC, or the offset as in %s-07:00"
+              ? "has no time zone; use %sZ for UTC, or an offset such as %s-07:00"
                   .formatted(text, text)
-              : "must be a date as 2018-10-21T22:52:00Z, got " + Nodes.shorten(text));
+              : "must be a timestamp such as 2018-10-21T22:52:00Z, got " + Nodes.shorten(text));
       return null;
     }
   }
@@ -147,7 +147,7 @@ final class RowReader {
     Field arguments = fields.get("args");
     if (fault.isEmpty()) {
       if (arguments != null) {
-        reject(fields, "args", "belong to a fault, and the row has none");
+        reject(fields, "args", "requires a fault in the same row");
       }
       return "";
     }
@@ -186,20 +186,20 @@ final class RowReader {
     Double value = number(fields, "value");
     if (metric.isEmpty()) {
       if (fields.get("value") != null) {
-        reject(fields, "value", "belongs to a metric, and the row has none");
+        reject(fields, "value", "requires a metric in the same row");
       }
       return null;
     }
     if (fields.get("value") == null) {
-      reject(fields, "metric", "needs a value to compare a run with");
+      reject(fields, "metric", "requires a value in the same row");
     }
     String expression = metric + selector(fields);
     try {
       promql.parse(expression);
     } catch (PromqlParseException wrong) {
-      reject(fields, "metric", expression + " is no PromQL: " + wrong.reason());
+      reject(fields, "metric", expression + " is not valid PromQL: " + wrong.reason());
     } catch (PromqlException wrong) {
-      reject(fields, "metric", expression + " is no PromQL: " + wrong.getMessage());
+      reject(fields, "metric", expression + " is not valid PromQL: " + wrong.getMessage());
     }
     return value == null ? null : new Measured(expression, value);
   }
@@ -224,7 +224,7 @@ final class RowReader {
       return "";
     }
     if (!field.value().isValueNode()) {
-      reject(fields, name, "must be text, got " + Nodes.shorten(field.value().toString()));
+      reject(fields, name, "must be a string, got " + Nodes.shorten(field.value().toString()));
       return "";
     }
     return field.value().asText().strip();

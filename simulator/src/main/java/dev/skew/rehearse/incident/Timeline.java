@@ -62,7 +62,7 @@ public record Timeline(String incident, List<Row> rows) {
       byIncident.computeIfAbsent(row.row().incident(), name -> new ArrayList<>()).add(row);
     }
     if (records.isEmpty() && problems.count() == 0) {
-      problems.add(1, 1, "", "has no row; each needs at least datetime and message");
+      problems.add(1, 1, "", "has no rows; add rows with at least datetime and message");
     }
     problems.throwIfAny();
     Problems remarks = new Problems(file);
@@ -89,7 +89,7 @@ public record Timeline(String incident, List<Row> rows) {
       late.forEach(
           row ->
               remarks.add(
-                  row.line(), 1, "", "is earlier than the row before it; it is put in its place"));
+                  row.line(), 1, "", "row is out of order; sorted by time"));
     }
     rows.sort(Comparator.comparingLong(Row::offsetNanos));
     return rows;
@@ -125,7 +125,7 @@ public record Timeline(String incident, List<Row> rows) {
           row.line(),
           1,
           "offset_s",
-          "is %s, but by the dates of the rows it would be %s; correct one or leave it out"
+          "is %s, but datetime implies %s; correct or remove one of them"
               .formatted(Seconds.text(nanos(offset)), Seconds.text(sinceBegan)));
     }
     Instant dateOfOffset = began == null ? null : began.plusNanos(nanos(offset));

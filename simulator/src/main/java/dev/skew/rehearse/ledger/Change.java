@@ -32,7 +32,7 @@ public record Change(String path, String value) {
           1,
           1,
           path,
-          "is what the decision changes, but is not there; write what holds without it");
+          "is changed by the decision but not set in the scenario; add its baseline value");
     }
     String changed = setting == null ? text : setting.replacedBy(value);
     problems.throwIfAny();

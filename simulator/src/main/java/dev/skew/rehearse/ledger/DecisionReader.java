@@ -43,9 +43,9 @@ final class DecisionReader {
     YamlValue principal = fields.get("principal");
     Duration after = duration(fields, "after");
     return new Decision(
-        text(file, fields, "decision", "what was decided, in a few words"),
+        text(file, fields, "decision", "a short title"),
         principal == null ? "" : principal.text(),
-        text(file, fields, "scenario", "the file of the workload without the decision"),
+        text(file, fields, "scenario", "the baseline scenario"),
         changes(file, fields),
         duration(fields, "every"),
         since(file, fields),
@@ -57,7 +57,7 @@ final class DecisionReader {
       YamlValue map, Map<String, YamlValue> fields, String key, String meaning) {
     YamlValue value = fields.get(key);
     if (value == null) {
-      map.reject("needs " + key + ": " + meaning);
+      map.reject("missing key " + key + ": " + meaning);
       return "";
     }
     return value.text();
@@ -68,7 +68,7 @@ final class DecisionReader {
     YamlValue value = fields.get("change");
     if (value == null) {
       file.reject(
-          "needs change: settings of the scenario with the values that the decision gives them");
+          "missing key change: the scenario settings to override, with their new values");
     } else {
       value.entries().forEach((path, setting) -> changes.add(new Change(path, setting.source())));
     }
@@ -107,16 +107,17 @@ final class DecisionReader {
     YamlValue prices = fields.get("prices");
     if (prices == null) {
       file.reject(
-          "needs prices: hourlyRate, minutesPerConflict, revenueLossPerConflict and budget");
+          "missing key prices: hourlyRate, minutesPerConflict, revenueLossPerConflict "
+ + "and budget");
       return new Prices(0, 0, 0, 0);
     }
     Map<String, YamlValue> each =
         prices.fields("hourlyRate", "minutesPerConflict", "revenueLossPerConflict", "budget");
     return new Prices(
-        number(prices, each, "hourlyRate", "of whoever puts conflicts right"),
-        number(prices, each, "minutesPerConflict", "that this takes"),
-        number(prices, each, "revenueLossPerConflict", "refunds and lost customers"),
-        number(prices, each, "budget", "that the decision may use up"));
+        number(prices, each, "hourlyRate", "the labor cost per hour of resolving conflicts"),
+        number(prices, each, "minutesPerConflict", "the time to resolve one conflict"),
+        number(prices, each, "revenueLossPerConflict", "the cost of refunds and lost customers per conflict"),
+        number(prices, each, "budget", "the maximum acceptable total cost"));
   }
 
   private static double number(

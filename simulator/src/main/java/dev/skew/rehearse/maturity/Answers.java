@@ -23,15 +23,15 @@ public record Answers(Map<Item, Integer> points) {
   /** What each answer means, from 0 points on. */
   public static final List<String> SCALE =
       List.of(
-          "there is nothing of it",
-          "somebody knows how",
-          "it holds for one system",
-          "it holds for the systems that matter most",
-          "it holds for all systems",
-          "it holds for all systems, and was tried within the last three months");
+          "not implemented",
+          "understood, but not implemented",
+          "implemented for one system",
+          "implemented for critical systems",
+          "implemented for all systems",
+          "implemented for all systems and tested in the last three months");
 
   private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("a file of answers", "items such as playbooks, each with 0 to 5 points");
+      new YamlTree.Kind("a self-assessment", "items such as playbooks, each with 0 to 5 points");
 
   public Answers {
     Map<Item, Integer> sorted = new EnumMap<>(Item.class);
@@ -68,7 +68,7 @@ public record Answers(Map<Item, Integer> points) {
     if (text.matches("[0-5]")) {
       return Integer.parseInt(text);
     }
-    value.reject("must be points from 0 (" + SCALE.get(0) + ") to 5, got " + text);
+    value.reject("must be a score from 0 (" + SCALE.get(0) + ") to 5, got " + text);
     return 0;
   }
 }

@@ -47,7 +47,7 @@ public record Finding(Item item, int points, Source source, String evidence, Str
   }
 
   private static String nextAnswer(int points) {
-    return "once " + Answers.SCALE.get(points + 1);
+    return "reach the level \"" + Answers.SCALE.get(points + 1) + "\"";
   }
 
   private static Finding measured(Item item, List<Boolean> cases) {

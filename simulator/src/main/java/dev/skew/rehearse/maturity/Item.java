@@ -20,13 +20,13 @@ public enum Item {
   CLOCK_DASHBOARD(
       Area.MONITORING,
       "a dashboard shows clock skew",
-      Proof.found("wrong clocks found in drills", "find a wrong clock in a drill", BRONZE, CLOCK)),
+      Proof.found("clock faults diagnosed in drills", "diagnose a clock fault in a drill", BRONZE, CLOCK)),
   LATENCY_PERCENTILES(
       Area.MONITORING,
-      "percentiles of message latency are kept",
+      "message latency percentiles are tracked",
       Proof.found(
-          "troubled networks found in drills",
-          "find in a drill that messages are late or lost",
+          "network faults diagnosed in drills",
+          "diagnose network delay or packet loss in a drill",
           BRONZE,
           DELAY,
           LOSS,
@@ -34,83 +34,83 @@ public enum Item {
           REORDERING)),
   TIMEOUT_EFFECT(
       Area.MONITORING,
-      "it is measured whether timeouts help",
+      "timeout effectiveness is measured",
       Proof.found(
-          "slow or failing services found in drills",
-          "find a slow or failing service in a drill",
+          "slow or failing services diagnosed in drills",
+          "diagnose a slow or failing service in a drill",
           BRONZE,
           SLOW_SERVICE,
           FAILING_SERVICE)),
-  LOGICAL_CLOCKS(Area.MONITORING, "logical clocks are watched", Proof.NONE),
+  LOGICAL_CLOCKS(Area.MONITORING, "logical clocks are monitored", Proof.NONE),
   EARLY_STORMS(
       Area.MONITORING,
-      "retry storms are seen early",
+      "retry storms are detected early",
       Proof.found(
-          "retry storms found in drills within two minutes",
-          "find what makes a retry storm, within two minutes",
+          "retry storms diagnosed in drills within two minutes",
+          "diagnose a retry storm in a drill within two minutes",
           GOLD,
           RETRY_STORM)),
 
   CLOCK_ALERTS(
       Area.ALERTING,
-      "alerts tell of clocks that drift",
+      "alerts cover clock drift",
       Proof.alerted(
-          "wrong clocks of which an alert told",
-          "have an alert about clocks fire for a wrong one",
+          "clock faults detected by an alert",
+          "detect a clock fault with a clock alert",
           "clock|drift|ntp",
           CLOCK)),
   SPLIT_BRAIN_ALERTS(
       Area.ALERTING,
-      "alerts tell of a split brain",
+      "alerts cover split brain",
       Proof.alerted(
-          "partitions of which an alert told",
-          "have an alert about leaders or quorums fire for a partition",
+          "partitions detected by an alert",
+          "detect a partition with a leader or quorum alert",
           "split|partition|leader|quorum|fork",
           PARTITION)),
   CASCADE_ALERTS(
       Area.ALERTING,
-      "alerts tell of a cascade that begins",
+      "alerts cover cascading failures",
       Proof.alerted(
-          "slow or failing services of which an alert told",
-          "have an alert about timeouts or latency fire for a slow service",
+          "slow or failing services detected by an alert",
+          "detect a slow service with a timeout or latency alert",
           "cascad|timeout|latency|breaker",
           SLOW_SERVICE,
           FAILING_SERVICE)),
   PHANTOM_WRITES(
-      Area.ALERTING, "writes that were given up and came to pass are noticed", Proof.NONE),
+      Area.ALERTING, "writes that commit after a client timeout are detected", Proof.NONE),
   STORM_ALERTS(
       Area.ALERTING,
-      "alerts tell of retry storms",
+      "alerts cover retry storms",
       Proof.alerted(
-          "causes of retry storms of which an alert told",
-          "have an alert about retries fire for a storm",
+          "retry storms detected by an alert",
+          "detect a retry storm with a retry alert",
           "retry|retries|storm",
           RETRY_STORM)),
 
-  PLAYBOOKS(Area.RESPONSE, "playbooks are written", Proof.NONE),
+  PLAYBOOKS(Area.RESPONSE, "runbooks are documented", Proof.NONE),
   CHAOS_TESTS(
       Area.RESPONSE,
-      "something is broken on purpose every month",
+      "chaos experiments run every month",
       Proof.ofRuns(
-          "runs in which something was broken",
-          "break something in a sandbox",
+          "runs with an injected fault",
+          "inject a fault in a sandbox",
           PastRun::isBroken,
           PastRun::isBroken)),
   TRAINING(
       Area.RESPONSE,
-      "the team knows the patterns",
+      "the team is trained on common failure modes",
       Proof.ofRuns(
           "drills with a medal",
           "earn a medal in a drill",
           run -> run.medal() != null,
           run -> run.medal() != null && run.medal() != FAIL)),
-  POST_MORTEMS(Area.RESPONSE, "post-mortems say what time had to do with it", Proof.NONE),
+  POST_MORTEMS(Area.RESPONSE, "postmortems cover timing and ordering", Proof.NONE),
   IMPROVEMENT(
       Area.RESPONSE,
-      "it is measured whether things get better",
+      "improvement is tracked over time",
       new Proof(
-          "drills no worse than the one before of the same scenario",
-          "have a drill again, and earn a medal as good",
+          "repeated drills that matched or beat the previous medal",
+          "repeat a drill and earn the same medal or better",
           Proof::noWorseThanBefore));
 
   /** What an item is about. */

@@ -21,10 +21,10 @@ public record Maturity(List<Finding> findings) {
 
   /** What a score comes to. */
   public enum Band {
-    LUCKY(25, "so far it was luck"),
-    PATCHY(50, "some of it holds, with large gaps"),
-    SOLID(65, "well defended, with small gaps"),
-    SEASONED(MOST, "ready for whatever time does");
+    LUCKY(25, "largely unprepared"),
+    PATCHY(50, "partly prepared, with major gaps"),
+    SOLID(65, "well prepared, with minor gaps"),
+    SEASONED(MOST, "fully prepared");
 
     private final int last;
     private final String words;

@@ -149,10 +149,10 @@ final class Findings {
     for (Outage each : trial.outages()) {
       if (each.nanos() > SimTime.SECOND) {
         timeline.add(
-            new TimelineEntry(each.fromNanos(), Level.VIOLATION, "users are served badly"));
+            new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
         timeline.add(
             new TimelineEntry(
-                each.toNanos(), Level.NOTE, "served badly until here, for " + lasting(each)));
+                each.toNanos(), Level.NOTE, "SLO violation ends after " + lasting(each)));
       }
     }
     trial.alerts().episodes().stream()
@@ -163,10 +163,10 @@ final class Findings {
                     new TimelineEntry(
                         trial.alerts().nanosAt(each.firedAtMillis().getAsLong()),
                         Level.NOTE,
-                        "%s fires, %s"
+                        "%s fires (%s)"
                             .formatted(
                                 each.alertName(),
-                                Alarm.isRaisedBy(each) ? "and pages" : "and wakes nobody"))));
+                                Alarm.isRaisedBy(each) ? "pages" : "does not page"))));
     timeline.sort(Comparator.comparingLong(TimelineEntry::atNanos));
     return timeline;
   }

@@ -33,7 +33,7 @@ record PagingPromise(Duration grace, Set<String> noise) implements Promise {
   private Breach breach() {
     String words = PlacedFault.seconds(Math.toIntExact(grace.toSeconds()));
     return new Breach(
-        "users are served badly for more than %s and nobody is paged".formatted(words),
+        "the SLO is violated for more than %s without a page".formatted(words),
         "{ measure: longest-unpaged-outage, comparator: at-most, value: %s }".formatted(words));
   }
 

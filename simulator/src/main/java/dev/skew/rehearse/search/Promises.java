@@ -91,21 +91,21 @@ final class Promises {
     if (needsPager && request.rules().stream().noneMatch(group -> mayWake(group.rules()))) {
       throw new NothingToSearchException(
           request.rulesName()
-              + ": no alert in it pages anybody, so that every outage is a blind spot; give one a"
-              + " severity that does, such as page");
+              + ": no alert has a paging severity, so every outage would be a blind spot; set"
+ + " severity: page on at least one alert");
     }
     if (needsPager && scenario.workloads().isEmpty()) {
       throw new NothingToSearchException(
           request.file()
-              + ": has no workloads, so that nobody can be served badly; add one, or search for"
-              + " --promise invariant");
+              + ": no workloads, so the SLO cannot be measured; add a workload or use "
+ + "--promise invariant");
     }
     if (request.promises().equals(Set.of(PromiseKind.SERVICE_LEVEL))
         && expectations(false).isEmpty()) {
       throw new NothingToSearchException(
           request.file()
-              + ": expects nothing of a measure, so that no service level can be broken; add one to"
-              + " expect, such as { measure: longest-outage, comparator: at-most, value: 30s }");
+              + ": no service-level expectation to check; add one under expect, such as { "
+ + "measure: longest-outage, comparator: at-most, value: 30s }");
     }
   }
 

@@ -90,7 +90,7 @@ public final class Search {
     List<FaultKind> kinds = FaultMenu.of(scenario);
     if (kinds.isEmpty()) {
       throw new NothingToSearchException(
-          request.file() + ": has nobody but clients, and the search breaks none of these");
+          request.file() + ": no fault targets; add a node that is not a client");
     }
     TrialRunner trials = new TrialRunner(runner, request.rules());
     Search search = new Search(request, scenario, stage, kinds, trials, crew);
@@ -119,8 +119,9 @@ public final class Search {
       for (Promise promise : promises) {
         for (Breach breach : promise.breaches(trial)) {
           throw new NothingToSearchException(
-              ("%s: breaks a promise without any fault, with seed %d: %s; mend that first, or, if it"
-                      + " speaks of the scenario's own timeline, search for another --promise")
+              ("%s: a property is violated with no fault injected (seed %d): %s; fix the "
+ + "scenario, or choose another --promise if the expectation depends on the "
+ + "scenario's timeline")
                   .formatted(request.file(), trial.schedule().seed(), breach.what()));
         }
       }

@@ -77,7 +77,7 @@ final class SilentAlerts {
         episodes.stream().mapToLong(each -> heldMillis(each, intervalMillis)).max().orElse(-1);
     if (longest >= 0) {
       String reason =
-          "was pending for %s, and waits for %s"
+          "pending for only %s (for: %s)"
               .formatted(words(longest), words(alert.forMillis()));
       return Optional.of(new SilentAlert(alert.name(), Cause.WAITING, reason));
     }
@@ -86,7 +86,7 @@ final class SilentAlerts {
             .map(
                 unread ->
                     new SilentAlert(
-                        alert.name(), Cause.BLIND, "there is no series of " + shown(unread)))
+                        alert.name(), Cause.BLIND, "no series match " + shown(unread)))
             .orElseGet(() -> unmet(alert, intervalMillis)));
   }
 
@@ -149,7 +149,7 @@ final class SilentAlerts {
         && (binary.operator() == BinaryOperator.UNLESS || binary.operator() == BinaryOperator.AND)
         && nearest(binary.left(), BinaryOperator.GREATER, stepMillis).isPresent()) {
       String reason =
-          "its condition held, and was taken back by `%s %s`"
+          "condition was true but suppressed by `%s %s`"
               .formatted(binary.operator().symbol(), shown(binary.right()));
       return new SilentAlert(alert.name(), Cause.MUTED, reason);
     }
@@ -165,15 +165,15 @@ final class SilentAlerts {
         && PromqlEngine.typeOf(binary.right()) == ValueType.SCALAR) {
       OptionalDouble nearest = nearest(binary.left(), binary.operator(), stepMillis);
       if (nearest.isPresent()) {
-        return "its value was at %s %s, and must be %s %s"
+        return "%s value was %s (threshold: %s %s)"
             .formatted(
-                isUpwards(binary.operator()) ? "most" : "least",
+                isUpwards(binary.operator()) ? "maximum" : "minimum",
                 Quantities.number(rounded(nearest.getAsDouble())),
                 binary.operator().symbol(),
                 shown(binary.right()));
       }
     }
-    return "its condition never held";
+    return "condition was never true";
   }
 
   private static boolean isUpwards(BinaryOperator operator) {

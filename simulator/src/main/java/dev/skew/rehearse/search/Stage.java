@@ -58,7 +58,7 @@ final class Stage {
       if (!text.startsWith("{", start(root))) {
         return stage;
       }
-      problems.add(1, 1, "", "must have each of its keys on a line of its own to be searched");
+      problems.add(1, 1, "", "search requires block-style YAML; put each top-level key on its own line");
     }
     problems.throwIfAny();
     return stage;

@@ -48,7 +48,7 @@ public final class Figures {
 
   /** How often a rule fires for nothing. */
   public static String inVain(Score score) {
-    return score.isAlwaysOn() ? "always on" : rate(score.falseAlarmsPerWeek());
+    return score.isAlwaysOn() ? "always firing" : rate(score.falseAlarmsPerWeek());
   }
 
   static String number(double value) {

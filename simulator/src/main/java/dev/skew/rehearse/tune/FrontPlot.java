@@ -52,24 +52,25 @@ final class FrontPlot {
   private String draw() {
     StringBuilder svg = new StringBuilder();
     svg.append(
-        "<svg viewBox=\"0 0 640 232\" font-size=\"10\" role=\"img\" aria-label=\"Settings of %s\">%n"
+        ("<svg viewBox=\"0 0 640 232\" font-size=\"10\" role=\"img\" "
+ + "aria-label=\"Candidate settings for %s\">%n")
             .formatted(HtmlPage.escaped(rule.name())));
     svg.append(
         "<path d=\"M%1$d %2$dV%3$dH%4$d\" fill=\"none\" stroke=\"#888\"/>%n"
             .formatted(LEFT, TOP, BOTTOM, RIGHT));
-    text(svg, LEFT, 16, "start", "time until it is noticed, on average");
+    text(svg, LEFT, 16, "start", "mean time undetected");
     text(svg, LEFT - 6, TOP + 4, "end", Figures.delay(longest));
     text(svg, LEFT - 6, BOTTOM + 4, "end", "0:00");
     text(svg, LEFT, BOTTOM + 16, "middle", "0");
-    text(svg, (LEFT + RIGHT) / 2, BOTTOM + 16, "middle", "false alarms a week");
+    text(svg, (LEFT + RIGHT) / 2, BOTTOM + 16, "middle", "false positives per week");
     text(svg, RIGHT, BOTTOM + 16, "middle", Figures.number(mostInVain));
     front(svg);
     for (Tried each : rule.choice().tried()) {
       point(svg, each, 3, "#8888");
     }
-    marked(svg, rule.choice().tried().get(0), "var(--bad)", "now");
+    marked(svg, rule.choice().tried().get(0), "var(--bad)", "current");
     if (rule.advice().isPresent()) {
-      rule.choice().best().ifPresent(best -> marked(svg, best, "var(--gold)", "better"));
+      rule.choice().best().ifPresent(best -> marked(svg, best, "var(--gold)", "recommended"));
     }
     return svg.append("</svg>\n").toString();
   }
@@ -94,7 +95,7 @@ final class FrontPlot {
             y(tried),
             radius,
             colour,
-            HtmlPage.escaped(changes.isEmpty() ? "as it is" : String.join(", ", changes))));
+            HtmlPage.escaped(changes.isEmpty() ? "current" : String.join(", ", changes))));
   }
 
   private void marked(StringBuilder svg, Tried tried, String colour, String word) {

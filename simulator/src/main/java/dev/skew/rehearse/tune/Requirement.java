@@ -21,8 +21,8 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
   /** What can be asked for. */
   enum Measure {
-    RECALL("recall", "a share such as 0.95 or 95%"),
-    PRECISION("precision", "a share such as 0.95 or 95%"),
+    RECALL("recall", "a ratio such as 0.95 or 95%"),
+    PRECISION("precision", "a ratio such as 0.95 or 95%"),
     P50_DELAY("p50-delay", "a duration such as 2m"),
     P95_DELAY("p95-delay", "a duration such as 2m"),
     P99_DELAY("p99-delay", "a duration such as 2m"),
@@ -51,7 +51,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       } else if (text.matches(Quantities.DURATION_PATTERN)) {
         return Quantities.duration(text).toMillis() / 1000.0;
       }
-      throw new IllegalArgumentException(label + " needs " + form + ", got " + text);
+      throw new IllegalArgumentException(label + " must be " + form + ", got " + text);
     }
   }
 
@@ -65,7 +65,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
     /** What is wrong; empty where nothing is. */
     public String failure() {
-      return isMet ? "" : "it is " + found;
+      return isMet ? "" : "measured " + found;
     }
   }
 
@@ -80,7 +80,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       Matcher form = FORM.matcher(each.strip());
       if (!form.matches()) {
         throw new IllegalArgumentException(
-            "'%s' is no requirement; write it as recall>=0.95".formatted(each.strip()));
+            "invalid requirement '%s'; expected a comparison such as recall>=0.95".formatted(each.strip()));
       }
       all.add(
           new Requirement(
@@ -101,7 +101,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       known.add(each.label);
     }
     throw new IllegalArgumentException(
-        "there is no %s to require; there are %s".formatted(label, String.join(", ", known)));
+        "unknown measure '%s'; expected one of %s".formatted(label, String.join(", ", known)));
   }
 
   /**
@@ -116,8 +116,8 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
         Interval rate = whole.falseAlarmsPerWeek();
         yield List.of(
             whole.isSilent()
-                ? judged("", Double.NaN, "unknown: no alert ever came")
-                : judged("", rate.value(), Figures.rate(rate) + " a week"));
+                ? judged("", Double.NaN, "no data (no alert fired)")
+                : judged("", rate.value(), Figures.rate(rate) + " per week"));
       }
       default ->
           whole.found().entrySet().stream()

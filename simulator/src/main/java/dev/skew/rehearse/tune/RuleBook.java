@@ -43,13 +43,13 @@ public record RuleBook(
     int alerts = book.alerts.size();
     Problems problems = new Problems(file.name());
     if (alerts == 0) {
-      problems.add(1, 1, "", "has no alert; there is nothing to judge");
+      problems.add(1, 1, "", "no alerting rules to evaluate; add at least one");
     } else if (alerts > MOST_ALERTS) {
       problems.add(
           1,
           1,
           "",
-          "has %,d alerts, and at most %d are judged at a time; split the file"
+          "%,d alerting rules exceed the limit of %d; split the file"
               .formatted(alerts, MOST_ALERTS));
     }
     problems.throwIfAny();

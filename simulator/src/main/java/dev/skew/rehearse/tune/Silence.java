@@ -21,7 +21,7 @@ public record Silence(boolean isTested, String reason) {
 
   /** The reason, and what it says of the rule. */
   public String words() {
-    return (isTested ? "never fires: " : "not tested: ") + reason;
+    return (isTested ? "never fired: " : "not tested: ") + reason;
   }
 
   /**
@@ -38,29 +38,29 @@ public record Silence(boolean isTested, String reason) {
       String hold = Durations.format(rule.forMillis());
       return worst.isCutOff()
           ? new Silence(
-              false, "waits for %s, and runs ended when it was true for %s".formatted(hold, held))
-          : new Silence(true, "was true for %s at most, and waits for %s".formatted(held, hold));
+              false, "still pending after %s when the run ended (for: %s)".formatted(held, hold))
+          : new Silence(true, "pending for at most %s (for: %s)".formatted(held, hold));
     }
     if (!worst.missing().isEmpty()) {
-      return new Silence(false, "there are no series " + String.join(" or ", worst.missing()));
+      return new Silence(false, "no series match " + String.join(" or ", worst.missing()));
     }
     if (threshold.isPresent() && !Double.isFinite(threshold.get().value())) {
-      return new Silence(true, "nothing is " + condition(threshold.get()));
+      return new Silence(true, "no value can be " + condition(threshold.get()));
     }
     if (threshold.isEmpty()) {
-      return new Silence(false, "its condition was never true");
+      return new Silence(false, "condition was never true");
     }
     if (Double.isNaN(worst.worst())) {
-      return new Silence(false, "its condition has no value");
+      return new Silence(false, "expression returned no data");
     }
     double calm = Reading.worstOf(quiet, threshold).worst();
     String reads =
         calm == worst.worst()
-            ? "reads %s with a fault and without".formatted(number(calm))
-            : "comes to %s".formatted(number(worst.worst()));
+            ? "value was %s with and without faults".formatted(number(calm))
+            : "value reached %s".formatted(number(worst.worst()));
     return new Silence(
         isNear(threshold.get(), worst.worst()),
-        reads + ", and needs " + condition(threshold.get()));
+        reads + "; threshold is " + condition(threshold.get()));
   }
 
   private static String condition(Threshold threshold) {

@@ -101,7 +101,7 @@ public record Tuning(
 
     /** What it is, in a few words. */
     public String what() {
-      return fault.map(each -> "missed " + each.label()).orElse("fired for nothing");
+      return fault.map(each -> "missed " + each.label()).orElse("false positive");
     }
   }
 

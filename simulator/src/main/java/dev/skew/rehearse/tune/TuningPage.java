@@ -41,12 +41,14 @@ public final class TuningPage {
     tuning.rules().forEach(this::settings);
     additions(tuning.additions());
     if (!judged.isEmpty()) {
-      heading("Required", "what", "met", "is");
+      heading("Requirements", "requirement", "met", "measured");
       judged.forEach(each -> row(each.what(), each.isMet() ? "yes" : "no", each.found()));
       page.append("</table>\n");
     }
     page.append(
-        "<footer>Seeds %d to %d, each with one fault and again without, %,d runs. In brackets: 95 %% confidence. Settings were chosen on seeds up to %d and proved on the others.</footer>%n</main>%n</html>%n"
+        ("<footer>Seeds %d to %d, each run with and without a fault (%,d runs). "
+ + "Brackets show 95 %% confidence intervals. Settings were selected on seeds up"
+ + " to %d and validated on the rest.</footer>%n</main>%n</html>%n")
             .formatted(
                 tuning.seeds().first(),
                 tuning.seeds().last(),
@@ -72,7 +74,7 @@ public final class TuningPage {
   }
 
   private void faults(Tuning tuning) {
-    heading("Is it found?", "fault", "found", "p50", "p95", "p99", "medal", "first by");
+    heading("Recall and time to detect", "fault", "recall", "p50", "p95", "p99", "medal", "first alert");
     tuning
         .whole()
         .found()
@@ -91,19 +93,19 @@ public final class TuningPage {
 
   private void rules(List<OfRule> rules) {
     heading(
-        "Rules that fire",
+        "Rules that fired",
         "rule",
-        "finds",
-        "share",
+        "fault",
+        "recall",
         "p50",
         "p95",
-        "in vain a week",
+        "false positives/week",
         "precision",
         "flaps");
     rules.stream().filter(rule -> rule.silence().isEmpty()).forEach(this::rule);
     page.append("</table>\n");
     if (rules.stream().anyMatch(rule -> rule.silence().isPresent())) {
-      heading("Rules that never fire", "rule", "why");
+      heading("Rules that never fired", "rule", "reason");
       rules.forEach(rule -> rule.silence().ifPresent(silence -> row(rule.name(), silence.words())));
       page.append("</table>\n");
     }
@@ -113,7 +115,7 @@ public final class TuningPage {
     Score score = rule.score();
     String inVain = Figures.inVain(score);
     if (!score.findsAnything()) {
-      row(rule.name(), "nothing", "", "", "", inVain, "", "");
+      row(rule.name(), "none", "", "", "", inVain, "", "");
     }
     score
         .found()
@@ -134,9 +136,9 @@ public final class TuningPage {
   }
 
   private void against(Score present, Score old) {
-    heading("Against the older rules", "fault", "found", "was", "p50", "was");
+    heading("Comparison with the baseline rules", "fault", "detected", "baseline", "p50", "baseline");
     present.found().forEach((fault, found) -> compared(fault, found, old.found().get(fault)));
-    page.append("</table>\n<p>In vain a week: ")
+    page.append("</table>\n<p>False positives per week: ")
         .append(Figures.inVain(present))
         .append(", was ")
         .append(Figures.inVain(old))
@@ -158,13 +160,13 @@ public final class TuningPage {
     if (additions.isEmpty()) {
       return;
     }
-    heading("Shipped rules for what is missed", "fault", "rule", "expr", "for", "found", "p50");
+    heading("Built-in rules that detect the missed faults", "fault", "rule", "expr", "for", "recall", "p50");
     additions.forEach(
         (fault, addition) -> {
           Found found = addition.of(fault);
           row(
               fault.label(),
-              addition.rule().name() + " of " + addition.file(),
+              addition.rule().name() + " from " + addition.file(),
               PromqlEngine.format(addition.rule().expression()),
               Durations.format(addition.rule().forMillis()),
               Figures.share(found.recall()),
@@ -181,9 +183,10 @@ public final class TuningPage {
     page.append("<h2>").append(escaped(rule.name())).append("</h2>\n").append(FrontPlot.of(rule));
     if (rule.advice().isPresent()) {
       Advice advice = rule.advice().get();
-      page.append("<p>Better: <code>")
+      page.append("<p>Recommended: <code>")
           .append(escaped(String.join(", ", Figures.changes(rule, advice.version()))))
-          .append("</code></p>\n<table><tr><th>fault<th>found<th>was<th>p50<th>was</tr>\n");
+          .append("</code></p>\n<table><tr><th>fault<th>detected<th>baseline<th>p50<th>baseline"
+ + "</tr>\n");
       advice
           .after()
           .found()

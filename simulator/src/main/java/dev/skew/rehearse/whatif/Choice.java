@@ -25,7 +25,7 @@ final class Choice {
     if (found.size() == 1) {
       return Optional.of(found.get(0));
     }
-    problems.add("leaving out '" + what + "': " + (found.isEmpty() ? missing(what) : many(found)));
+    problems.add("cannot omit '" + what + "': " + (found.isEmpty() ? missing(what) : many(found)));
     return Optional.empty();
   }
 
@@ -33,21 +33,22 @@ final class Choice {
   @Override
   public String toString() {
     return acts.isEmpty()
-        ? "; nothing is done from the fork at " + Fork.instant(atNanos) + " on"
-        : "; from the fork at " + Fork.instant(atNanos) + " on there is" + list(acts);
+        ? "; no commands run at or after the fork at " + Fork.instant(atNanos)
+        : "; commands at or after the fork at " + Fork.instant(atNanos) + ":" + list(acts);
   }
 
   private String missing(String what) {
     List<Act> past = matching(what, Act.from(0, base));
     if (!past.isEmpty()) {
-      return "was done at %s, before the fork at %s; fork earlier, or add what ends it"
+      return ("it ran at %s, before the fork at %s; fork earlier, or add a command that "
+ + "reverts it")
           .formatted(Fork.instant(past.get(0).atNanos()), Fork.instant(atNanos));
     }
-    return "there is no such thing" + this;
+    return "no matching command" + this;
   }
 
   private static String many(List<Act> found) {
-    return "could be each of these; say more of it, or its name" + list(found);
+    return "ambiguous; use an ID or a longer part of one of these commands:" + list(found);
   }
 
   private static List<Act> matching(String what, List<Act> acts) {

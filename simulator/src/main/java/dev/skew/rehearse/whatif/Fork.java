@@ -46,7 +46,7 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
     if (atNanos < 0 || atNanos >= endNanos) {
       throw new ForkException(
           List.of(
-              "a run can be forked from 0s on and before its end at %s, not at %s"
+              "the fork time must be at least 0s and before the end of the run at %s, got %s"
                   .formatted(instant(endNanos), instant(atNanos))));
     }
     List<String> problems = new ArrayList<>();
@@ -54,7 +54,7 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
     Choice choice = new Choice(base, atNanos, problems);
     List<Act> leftOut = without.stream().flatMap(what -> choice.of(what).stream()).toList();
     if (with.isEmpty() && without.isEmpty()) {
-      problems.add("nothing is to be different: add a command, or leave something out" + choice);
+      problems.add("no changes specified: add or omit a command" + choice);
     }
     if (!problems.isEmpty()) {
       throw new ForkException(problems);
@@ -66,7 +66,7 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
       TimedCommand command, long atNanos, long endNanos, List<String> problems) {
     if (command.atNanos() < atNanos || command.atNanos() >= endNanos) {
       problems.add(
-          "%s: must be done from the fork at %s on and before the end at %s, not at %s"
+          "%s: must run at or after the fork at %s and before the end at %s, got %s"
               .formatted(
                   command.line(), instant(atNanos), instant(endNanos), instant(command.atNanos())));
     }

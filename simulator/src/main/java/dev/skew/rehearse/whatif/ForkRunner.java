@@ -51,7 +51,8 @@ public record ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executo
     if (endNanos < fork.atNanos()) {
       throw new ForkException(
           List.of(
-              "the run ended at %s, at a broken promise, and has no future at %s to be changed"
+              ("the baseline stopped on an invariant violation at %s, before the fork at %s;"
+ + " fork earlier")
                   .formatted(Fork.instant(endNanos), Fork.instant(fork.atNanos()))));
     }
     return new RunComparison(
@@ -64,10 +65,10 @@ public record ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executo
     try {
       task.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a future could not be lived through", e.getCause());
+      throw new IllegalStateException("the baseline run failed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a future was lived through", e);
+      throw new IllegalStateException("interrupted while waiting for the baseline run", e);
     }
   }
 

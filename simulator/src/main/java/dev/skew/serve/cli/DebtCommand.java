@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.Words;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,18 +25,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "debt",
     description = {
-      "Tell what a decision costs that trades truth for speed.",
+      "Estimate the cost of a design decision that weakens consistency.",
       "",
-      "The same workload is run with and without it, over the same seeds. Conflicts, manual fixes"
-          + " and lost updates are scaled to a day and priced; every figure has its 95 %%"
-          + " confidence interval."
+      "Runs the same workload and seeds with and without the decision. Reports "
+ + "conflicts, manual fixes, lost updates and their cost per day, with 95 %% "
+ + "confidence intervals."
     })
 final class DebtCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "FILE", description = "A decision.")
+  @Parameters(paramLabel = "FILE", description = "Decision file or built-in name.")
   private Path file = Path.of("");
 
   @Option(
@@ -43,7 +44,7 @@ final class DebtCommand implements Callable<Integer> {
       paramLabel = "A..B",
       converter = SeedRange.Converter.class,
       defaultValue = "1..10",
-      description = "Run these seeds, two at least; ${DEFAULT-VALUE} unless told.")
+      description = "Seed range, at least two seeds (default: ${DEFAULT-VALUE}).")
   private SeedRange seeds = new SeedRange(1, 10);
 
   @Mixin private ModelOption model = new ModelOption();
@@ -58,7 +59,7 @@ final class DebtCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException {
     if (seeds.count() < 2) {
-      throw new BadInputException("--seeds: an interval needs two seeds at least, as 1..10");
+      throw new BadInputException("--seeds: a confidence interval requires at least two seeds, such as 1..10");
     }
     Ledger ledger = ledger();
     if (format.isJson()) {
@@ -72,7 +73,7 @@ final class DebtCommand implements Callable<Integer> {
   private Ledger ledger() throws BadInputException {
     try {
       Decision decision = Decision.read(file.toString(), InputFiles.decisionText(file));
-      Path workload = file.resolveSibling(decision.scenario());
+      Path workload = workload(decision);
       String text = InputFiles.scenarioText(workload);
       Scenario without = services.parser().parse(workload.toString(), text, model.value());
       Scenario with =
@@ -91,6 +92,17 @@ final class DebtCommand implements Callable<Integer> {
     }
   }
 
+  /** A copy of a built-in decision still finds its scenario, as it does on a server. */
+  private Path workload(Decision decision) throws BadInputException {
+    String name = decision.scenario();
+    Path sibling = InputFiles.locate(file, BuiltIns.Kind.DECISION).resolveSibling(name);
+    if (Files.exists(sibling)) {
+      return sibling;
+    }
+    String builtIn = name.replaceFirst("^(.+)\\.yaml$", "debt/$1");
+    return BuiltIns.find(builtIn, List.of(BuiltIns.Kind.SCENARIO)).orElse(sibling);
+  }
+
   private List<Toll> tolls(String side, Scenario scenario) throws BadInputException {
     List<Toll> tolls = new ArrayList<>();
     for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
@@ -99,7 +111,8 @@ final class DebtCommand implements Callable<Integer> {
       Report report = services.runner().run(RunRequest.of(scenario, seed), tally);
       if (report.virtualNanos() < scenario.duration().toNanos()) {
         throw new BadInputException(
-            "%s the decision, seed %d broke a promise at %s; expect it in the scenario"
+            ("%s the decision, seed %d stopped on an invariant violation at %s; list the "
+ + "violation under expect in the scenario")
                 .formatted(side, seed, Words.clock(report.virtualNanos())));
       }
       tolls.add(tally.of(report));

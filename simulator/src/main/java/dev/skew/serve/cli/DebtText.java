@@ -28,23 +28,24 @@ final class DebtText {
     Decision decision = ledger.decision();
     out.println(console.paint(Paint.STRONG, decision.name()));
     if (!decision.principal().isEmpty()) {
-      out.println("It buys: " + decision.principal());
+      out.println("Benefit: " + decision.principal());
     }
     out.println();
-    row("", "without it", "with it");
-    both(ledger, "conflicts a day", account -> amount(account.daily(Toll::conflicts)));
-    both(ledger, "manual fixes a day", account -> amount(account.daily(Toll::manualFixes)));
-    both(ledger, "lost updates a day", account -> amount(account.daily(Toll::lostUpdates)));
-    both(ledger, "lost writes a day", account -> amount(account.daily(Toll::lostWrites)));
-    both(ledger, "cost a day", account -> amount(account.dailyCost()));
+    row("", "baseline", "with the decision");
+    both(ledger, "conflicts per day", account -> amount(account.daily(Toll::conflicts)));
+    both(ledger, "manual fixes per day", account -> amount(account.daily(Toll::manualFixes)));
+    both(ledger, "lost updates per day", account -> amount(account.daily(Toll::lostUpdates)));
+    both(ledger, "lost writes per day", account -> amount(account.daily(Toll::lostWrites)));
+    both(ledger, "cost per day", account -> amount(account.dailyCost()));
     both(
         ledger,
         "debt after " + Quantities.duration(decision.after()),
         each -> amount(each.totalDebt()));
-    both(ledger, "bankrupt on", DebtText::bankruptcy);
+    both(ledger, "budget exhausted on", DebtText::bankruptcy);
     out.println();
     out.printf(
-        "The decision costs %s a day. In brackets: 95 %% confidence over %d seeds.%n",
+        "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
+ + " %d seeds.%n",
         console.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
     out.flush();
   }

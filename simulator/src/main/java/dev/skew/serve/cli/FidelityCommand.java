@@ -16,11 +16,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "fidelity",
     description = {
-      "Repeat the experiments of a folder of recordings on simulated clusters, and compare.",
+      "Compare the simulation with measurements of a real etcd cluster.",
       "",
-      "Sizes, delays, losses and modes are read from the recordings' own columns. For every metric"
-          + " it prints count, p50, p90 and p99 of both sides, and the Kolmogorov-Smirnov distance"
-          + " with its p-value. Exit code 0 when every metric is within its bound."
+      "Repeats each recorded experiment with the cluster size, delay, packet loss "
+ + "and failure mode in its CSV file. Prints the sample count, p50, p90 and p99 "
+ + "of each metric, and the Kolmogorov-Smirnov distance with its p-value. Exits "
+ + "0 if the differences are consistent with sampling error and every checked "
+ + "behavior is reproduced."
     })
 final class FidelityCommand implements Callable<Integer> {
 
@@ -30,20 +32,20 @@ final class FidelityCommand implements Callable<Integer> {
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "DIR", description = "A folder of recordings.")
+  @Parameters(paramLabel = "DIR", description = "Directory of recorded CSV files.")
   private Path folder = Path.of("");
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       defaultValue = "20",
-      description = "Repetitions of each experiment; ${DEFAULT-VALUE} unless told.")
+      description = "Number of seeds per experiment (default: ${DEFAULT-VALUE}).")
   private int seeds = 20;
 
   @Option(
       names = "--jobs",
-      paramLabel = "J",
-      description = "Experiments at a time; all processors unless told.")
+      paramLabel = "N",
+      description = "Parallel experiments (default: number of CPUs).")
   private @Nullable Integer jobs;
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -51,7 +53,7 @@ final class FidelityCommand implements Callable<Integer> {
   @Option(
       names = "--only",
       paramLabel = "TEXT",
-      description = "Only the experiments whose names hold this text.")
+      description = "Run only experiments whose name contains TEXT.")
   private @Nullable String only;
 
   FidelityCommand(Services services, Console console) {
@@ -93,9 +95,9 @@ final class FidelityCommand implements Callable<Integer> {
     if (some.experiments().isEmpty()) {
       List<String> names = recordings.experiments().stream().map(each -> each.name()).toList();
       throw new BadInputException(
-          "--only: no experiment's name holds '"
+          "--only: no experiment name contains '"
               + only
-              + "'; there are:\n  "
+              + "'; available experiments:\n  "
               + String.join("\n  ", names));
     }
     return some;
@@ -103,7 +105,7 @@ final class FidelityCommand implements Callable<Integer> {
 
   private static void requireBetween(String option, int value, int max) throws BadInputException {
     if (value < 1 || value > max) {
-      throw new BadInputException(option + " must lie in 1.." + max + ", got " + value);
+      throw new BadInputException(option + " must be between 1 and " + max + ", got " + value);
     }
   }
 }

@@ -31,10 +31,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "fork",
     description = {
-      "Ask what if: change what is done from an instant on, and compare both futures.",
+      "Branch a run at a given time and compare the branch with the baseline.",
       "",
-      "Up to there the two have one history, which is checked. Exit code 0 when the changed run"
-          + " does what its scenario expects."
+      "Verifies that both runs are identical up to the fork. Exits 0 if the branch "
+ + "meets the scenario's expectations."
     })
 final class ForkCommand implements Callable<Integer> {
 
@@ -45,29 +45,29 @@ final class ForkCommand implements Callable<Integer> {
 
   @Option(
       names = "--at",
-      paramLabel = "T",
+      paramLabel = "TIME",
       required = true,
       converter = Until.Converter.class,
-      description = "Fork at this virtual instant, such as 90s or 5m.")
+      description = "Virtual time at which to fork, such as 90s or 5m.")
   private Until at = new Until(Duration.ZERO);
 
   @Option(
       names = "--with",
       paramLabel = "COMMAND",
       description =
-          "Do this too, at the fork or at an instant named before it, as in '5m10s chaos network"
-              + " heal'. Can be repeated.")
+          "Command to add to the branch. Runs at the fork unless prefixed with a time, "
+ + "as in '5m10s chaos network heal'. Repeatable.")
   private List<String> with = List.of();
 
   @Option(
       names = "--without",
-      paramLabel = "WHAT",
+      paramLabel = "MATCH",
       description =
-          "Leave out what the timeline or an operator does from the fork on: its id, or a part of"
-              + " the command. Can be repeated.")
+          "Timeline entry or operator action to omit from the branch, by ID or by a "
+ + "substring of its command. Repeatable.")
   private List<String> without = List.of();
 
-  @Option(names = "--alerts", description = "Compare which alerts fire, by the shipped rules.")
+  @Option(names = "--alerts", description = "Also compare alerts, using the built-in rules.")
   private boolean alerts;
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -102,7 +102,7 @@ final class ForkCommand implements Callable<Integer> {
       return source.open(services, console);
     }
     if (source.isNamed()) {
-      throw new BadInputException("--server and a run are two sources; give one");
+      throw new BadInputException("--server cannot be combined with --scenario or --recording");
     }
     source.requireNoModel();
     return RecordingFile.read(
@@ -129,7 +129,7 @@ final class ForkCommand implements Callable<Integer> {
     console
         .err()
         .printf(
-            "the other future waits at %s as sandbox %s; its trainer's token is %s%n",
+            "the branch is paused at %s in sandbox %s; trainer token: %s%n",
             at, made.path("id").asText(), made.path("tokens").path("trainer").asText());
   }
 
@@ -155,7 +155,7 @@ final class ForkCommand implements Callable<Integer> {
     try {
       Fork fork = Fork.of(base, at.nanos(), with.stream().map(this::command).toList(), without);
       RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
-      return new ForkRunner(runner, rules, run -> new Thread(run, "as it was").start())
+      return new ForkRunner(runner, rules, run -> new Thread(run, "baseline").start())
           .compare(fork, () -> progress::onCheckpoint);
     } catch (ForkException e) {
       if (input.isReplayed()) {

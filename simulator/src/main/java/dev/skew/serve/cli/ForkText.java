@@ -41,10 +41,10 @@ final class ForkText {
     changes(comparison);
     if (comparison.isSame()) {
       out.println();
-      out.println("That makes no difference: both are one history to the end.");
+      out.println("No difference: the branch is identical to the baseline.");
     } else {
       out.println();
-      row("as it was", "what if", "");
+      row("baseline", "branch", "");
       events("Timeline", comparison.timeline());
       if (base.virtualNanos() != forked.virtualNanos()) {
         row(Words.clock(base.virtualNanos()), Words.clock(forked.virtualNanos()), "end of the run");
@@ -55,8 +55,8 @@ final class ForkText {
       criteria(base.criteria(), forked.criteria());
     }
     out.println();
-    out.println("as it was  " + verdict(base));
-    out.println("what if    " + verdict(forked));
+    out.println("baseline   " + verdict(base));
+    out.println("branch     " + verdict(forked));
     balance(comparison.measures());
     out.flush();
   }
@@ -64,7 +64,7 @@ final class ForkText {
   private void changes(RunComparison comparison) {
     Report base = comparison.base().report();
     out.printf(
-        "%s, seed %d, what if from %s on%n",
+        "%s, seed %d, forked at %s%n",
         console.paint(Paint.STRONG, base.scenario()),
         base.seed(),
         Words.clock(comparison.fork().atNanos()));
@@ -91,7 +91,7 @@ final class ForkText {
             .sorted(Comparator.comparing(MeasureDifference::change).thenComparing(LARGEST_FIRST))
             .toList();
     if (!notable.isEmpty()) {
-      title("Measured");
+      title("Measurements");
       notable.forEach(
           each ->
               row(

@@ -27,18 +27,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Read the timeline of an incident, and compare a run with it.",
+      "Import an incident timeline and compare it with a run.",
       "",
-      "Timelines are JSONL, CSV or log entries of PagerDuty; docs/import.md explains their fields."
-          + " Without a run the timeline is checked and shown. In a run rows with a fault are done,"
-          + " and rows with a metric are compared."
+      "Reads JSONL, CSV or PagerDuty log entries (see docs/import.md). With "
+ + "--scenario or --recording, injects the timeline's faults and compares its "
+ + "metrics with the run. Otherwise, validates and prints the timeline."
     })
 final class ImportCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "FILE", description = "A timeline.")
+  @Parameters(paramLabel = "FILE", description = "Timeline file or built-in name.")
   private Path file = Path.of("");
 
   @Mixin private RunSource source = new RunSource();
@@ -46,15 +46,15 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--incident",
       paramLabel = "NAME",
-      description = "Only this one, of a file that has several.")
+      description = "Incident to select if the file contains several.")
   private @Nullable String incident;
 
   @Option(
       names = "--begins",
-      paramLabel = "T",
+      paramLabel = "TIME",
       converter = Until.Converter.class,
       description =
-          "The instant of the run at which the incident begins, such as 30s; 0s unless told.")
+          "Virtual time at which the incident starts, such as 30s (default: 0s).")
   private Until begins = new Until(Duration.ZERO);
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -93,7 +93,7 @@ final class ImportCommand implements Callable<Integer> {
     List<Timeline> chosen = all.stream().filter(each -> each.incident().equals(name)).toList();
     if (chosen.isEmpty()) {
       throw new BadInputException(
-          file + " has no incident " + name + Nearest.hint(name, names(all)));
+          file + ": unknown incident " + name + Nearest.hint(name, names(all)));
     }
     return chosen;
   }
@@ -101,7 +101,7 @@ final class ImportCommand implements Callable<Integer> {
   private Timeline only(List<Timeline> timelines) throws BadInputException {
     if (timelines.size() > 1) {
       throw new BadInputException(
-          "%s has %d incidents, and a run is compared with one; name it with --incident: %s"
+          "%s contains %d incidents; select one with --incident: %s"
               .formatted(file, timelines.size(), String.join(", ", names(timelines))));
     }
     return timelines.get(0);

@@ -45,7 +45,7 @@ final class ImportText {
   }
 
   void write(Report report, Reenactment both) {
-    line("", "the incident", "the run", "deviation");
+    line("", "incident", "simulation", "deviation");
     for (Moment each : both.moments()) {
       Row row = each.row();
       Double deviation = each.deviation();

@@ -23,11 +23,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "maturity",
     description = {
-      "Score how ready a team is for what time does to distributed systems.",
+      "Score a team's readiness for timing and consistency failures.",
       "",
-      "Fifteen items of up to five points. A server takes them from the runs of its last 30 days where"
-          + " these tell something, and from the team's answers where they do not. Without a server"
-          + " there are only answers."
+      "Scores 15 items from 0 to 5. A server uses runs from the last 30 days as "
+ + "evidence and falls back to the team's self-assessment. Without a server, "
+ + "only --answers is scored."
     })
 final class MaturityCommand implements Callable<Integer> {
 
@@ -39,8 +39,8 @@ final class MaturityCommand implements Callable<Integer> {
       names = "--answers",
       paramLabel = "FILE",
       description =
-          "What the team says of itself: items with 0 to 5 points, as 'playbooks: 3'. With --server it"
-              + " is kept there.")
+          "Self-assessment with a score from 0 to 5 per item, such as 'playbooks: 3'. "
+ + "With --server, replaces the stored answers.")
   private @Nullable Path answers;
 
   @Mixin private TextOrJson format = new TextOrJson();

@@ -52,8 +52,8 @@ final class MaturityText {
     String evidence = item.path("evidence").asText();
     switch (item.path("source").asText()) {
       case "measured" -> remark(evidence);
-      case "answered" -> remark("you say that " + evidence);
-      default -> remark("not known yet");
+      case "answered" -> remark("self-assessed: " + evidence);
+      default -> remark("not assessed");
     }
     String next = item.path("next").asText();
     if (!next.isEmpty()) {

@@ -31,11 +31,11 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "search",
     description = {
-      "Look for faults that break a promise, and for the least of them that do.",
+      "Find minimal fault schedules that violate a property.",
       "",
-      "Each run has other faults. What breaks a promise is made as small as it can be and told as a"
-          + " scenario that fails on its seed. With --rules the promise is that somebody is paged"
-          + " before users have been served badly for too long: what breaks it is a blind spot."
+      "Injects different faults in each run, and shrinks each violation to a "
+ + "scenario and seed that reproduce it. With --rules, looks for alerting blind "
+ + "spots: SLO violations that last longer than --grace without a page."
     })
 final class SearchCommand implements Callable<Integer> {
 
@@ -49,22 +49,23 @@ final class SearchCommand implements Callable<Integer> {
       paramLabel = "SCENARIO",
       arity = "0..1",
       defaultValue = "plain-cluster",
-      description = "What is to be broken, without its own timeline; ${DEFAULT-VALUE} unless told.")
+      description = "Scenario file or built-in name; its timeline is ignored (default: "
+ + "${DEFAULT-VALUE}).")
   private Path scenario = Path.of("");
 
   @Option(
       names = "--rules",
       paramLabel = "FILE",
-      description = "Alert rules that are to page somebody; the shipped ones unless told.")
+      description = "Alert rule file or built-in name. Repeatable (default: the built-in rules).")
   private List<Path> rules = List.of();
 
   @Option(
       names = "--promise",
-      paramLabel = "PROMISE",
+      paramLabel = "PROPERTY",
       converter = PromiseConverter.class,
       description =
-          "What is to be broken: invariant, service-level, medal or alert. Can be repeated; alert"
-              + " where there are --rules, else invariant and service-level, unless told.")
+          "Property to check: invariant, service-level, medal or alert. Repeatable "
+ + "(default: alert with --rules, otherwise invariant and service-level).")
   private List<PromiseKind> promises = List.of();
 
   @Option(
@@ -73,34 +74,33 @@ final class SearchCommand implements Callable<Integer> {
       converter = Until.Converter.class,
       defaultValue = "2m",
       description =
-          "How long users may be served badly before somebody is paged; ${DEFAULT-VALUE} unless"
-              + " told.")
+          "Longest acceptable SLO violation without a page (default: ${DEFAULT-VALUE}).")
   private Until grace = new Until(Duration.ofMinutes(2));
 
   @Option(
       names = "--runs",
       paramLabel = "N",
       defaultValue = "2000",
-      description = "How many schedules of faults are tried; ${DEFAULT-VALUE} unless told.")
+      description = "Number of fault schedules to run (default: ${DEFAULT-VALUE}).")
   private int runs = 2000;
 
   @Option(
       names = "--jobs",
-      paramLabel = "J",
-      description = "Runs at a time; all processors unless told. What is found is the same.")
+      paramLabel = "N",
+      description = "Parallel runs; does not affect the findings (default: number of CPUs).")
   private @Nullable Integer jobs;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Another seed tries other faults; ${DEFAULT-VALUE} unless told.")
+      description = "Seed for generating fault schedules (default: ${DEFAULT-VALUE}).")
   private long seed = 1;
 
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Write the scenarios there instead of printing them.")
+      description = "Write each finding's scenario to DIR instead of printing it.")
   private @Nullable Path out;
 
   @Mixin private ModelOption model = new ModelOption();
@@ -115,10 +115,10 @@ final class SearchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException, IOException {
     if (runs < 1 || runs > RUNS_MAX) {
-      throw new BadInputException("--runs must lie in 1..%,d, got %d".formatted(RUNS_MAX, runs));
+      throw new BadInputException("--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
     }
     if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must lie in 1..%d, got %d".formatted(JOBS_MAX, jobs));
+      throw new BadInputException("--jobs must be between 1 and %d, got %d".formatted(JOBS_MAX, jobs));
     }
     ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
     SearchRequest request = request(file);
@@ -154,7 +154,7 @@ final class SearchCommand implements Callable<Integer> {
     }
     boolean isWatched = wanted.stream().anyMatch(PromiseKind::needsPager);
     if (!isWatched && !rules.isEmpty()) {
-      throw new BadInputException("--rules are for --promise alert or medal; add one of them");
+      throw new BadInputException("--rules requires --promise alert or --promise medal");
     }
     if (isWatched) {
       grace.requireWithin(file.scenario().duration(), "--grace");
@@ -165,7 +165,7 @@ final class SearchCommand implements Callable<Integer> {
         wanted,
         isWatched ? RuleFiles.read(rules, file.scenario().model()).groups() : List.of(),
         rules.isEmpty()
-            ? "the shipped rules"
+            ? "the built-in rules"
             : rules.stream()
                 .map(each -> String.valueOf(each.getFileName()))
                 .collect(Collectors.joining(" and ")),
@@ -205,7 +205,7 @@ final class SearchCommand implements Callable<Integer> {
       isThere = false;
     }
     if (!isThere) {
-      throw new BadInputException("--out: %s cannot be a folder to write to".formatted(folder));
+      throw new BadInputException("--out: %s is not a writable directory".formatted(folder));
     }
   }
 
@@ -216,7 +216,7 @@ final class SearchCommand implements Callable<Integer> {
     public PromiseKind convert(String text) {
       return PromiseKind.of(text)
           .orElseThrow(
-              () -> new TypeConversionException("'" + text + "' is none of " + PromiseKind.LABELS));
+              () -> new TypeConversionException("unknown property '" + text + "'; expected one of " + PromiseKind.LABELS));
     }
   }
 }

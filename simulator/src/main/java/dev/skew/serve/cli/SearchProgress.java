@@ -69,15 +69,15 @@ final class SearchProgress implements AutoCloseable {
             ? ""
             : String.format(
                 Locale.ROOT,
-                ", %.1f a second, %s left",
+                ", %.1f runs/s, %s left",
                 rate,
                 Words.waiting((asked - soFar.runs()) / rate));
     return String.format(
         Locale.ROOT,
-        "%,d of %,d runs, %d found%s",
+        "%,d of %,d runs, %s%s",
         soFar.runs(),
         asked,
-        soFar.findings().size(),
+        Words.count(soFar.findings().size(), "finding"),
         pace);
   }
 

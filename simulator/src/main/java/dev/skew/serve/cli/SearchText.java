@@ -64,12 +64,12 @@ final class SearchText {
     new TriedText(out).write(result);
     out.println();
     if (!result.noise().isEmpty()) {
-      out.println("Not counted as pages, for they fire when nothing is wrong:");
+      out.println("Alerts that fire with no fault (not counted as pages):");
       out.println("     " + String.join(", ", result.noise()));
       out.println();
     }
     if (!result.blind().isEmpty()) {
-      out.println("Can page nobody here, for what they read is never there:");
+      out.println("Alerts that cannot fire in this scenario (missing series):");
       silent(result.blind());
       out.println();
     }
@@ -91,10 +91,10 @@ final class SearchText {
         findings.isEmpty()
             ? console.paint(
                 Paint.GOOD,
-                "no promise was broken" + (result.runs() < request.runs() ? " so far" : ""))
-            : console.paint(Paint.BAD, Words.count(findings.size(), "way"))
-                + " to break a promise, met in "
-                + Words.count(result.broken(), "run"));
+                "no violations found" + (result.runs() < request.runs() ? " so far" : ""))
+            : console.paint(Paint.BAD, Words.count(findings.size(), "finding"))
+                + " from "
+                + Words.count(result.broken(), "failing run"));
   }
 
   private void finding(int number, Finding finding, SearchResult result) {
@@ -102,7 +102,7 @@ final class SearchText {
         "%s  (%s%s)%n",
         console.paint(Paint.STRONG, number + ". " + String.join(" and ", finding.kinds())),
         Words.count(finding.runs(), "run"),
-        finding.isSmallest() ? "" : ", and not yet as small as it can be");
+        finding.isSmallest() ? "" : ", not fully shrunk");
     out.println("   " + finding.breach().what());
     out.println();
     finding.timeline().stream().limit(LINES_MAX).forEach(this::line);
@@ -115,7 +115,7 @@ final class SearchText {
           result.blind().stream().map(SilentAlert::name).collect(Collectors.toUnmodifiableSet());
       List<SilentAlert> sighted =
           finding.silent().stream().filter(each -> !blind.contains(each.name())).toList();
-      out.println("   These could have paged, and did not:");
+      out.println("   Paging alerts that did not fire:");
       silent(sighted.isEmpty() ? finding.silent() : sighted);
       out.println();
     }

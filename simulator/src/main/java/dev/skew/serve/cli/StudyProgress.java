@@ -36,7 +36,7 @@ final class StudyProgress {
   /** Some experiments need another to compare with, which is run on top of those that were read. */
   String text() {
     if (done > experiments) {
-      return Words.count(experiments, noun) + " done, and what they are compared with";
+      return Words.count(experiments, noun) + " done, running controls";
     }
     double seconds = (wallNanos.getAsLong() - beganNanos) / NANOS_PER_SECOND;
     String remaining =

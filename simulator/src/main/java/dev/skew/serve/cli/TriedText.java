@@ -27,7 +27,7 @@ final class TriedText {
   void write(SearchResult result) {
     List<Tried> tried = result.tried();
     Map<String, List<Tried>> kinds = by(Tried::kind, tried);
-    out.println("Tried, alone or with others: runs that broke a promise / runs in all");
+    out.println("Coverage by target (failing runs / runs that included the fault)");
     List<String> header = List.of();
     for (Map.Entry<String, List<Tried>> kind : kinds.entrySet()) {
       Map<String, List<Tried>> places = by(Tried::target, kind.getValue());
@@ -40,19 +40,20 @@ final class TriedText {
       row(kind.getKey(), places.values().stream().map(TriedText::cell).toList());
     }
     out.println();
-    out.println("By strength");
+    out.println("Coverage by intensity");
     out.println();
     kinds.forEach(this::strengths);
     out.println();
     long once = tried.stream().filter(each -> each.runs() > 0).count();
     out.printf(
         Locale.ROOT,
-        "Tried %,d of %,d combinations of fault, place and strength%n",
+        "Covered %,d of %,d combinations of fault, target and intensity%n",
         once,
         tried.size());
     pairs(result.pairs());
     out.println(
-        "Never tried: nodes that lie, deploys, acts of operators, more than four faults at once");
+        "Not covered: Byzantine nodes, deployments, operator actions, more than four "
+ + "faults per run");
   }
 
   private void pairs(List<TriedPair> pairs) {
@@ -63,10 +64,10 @@ final class TriedText {
             .toList();
     out.printf(
         Locale.ROOT,
-        "Tried %,d of %,d pairs of faults together%s%n",
+        "Covered %,d of %,d fault pairs%s%n",
         pairs.size() - never.size(),
         pairs.size(),
-        never.isEmpty() || never.size() > NAMED_MAX ? "" : ", not " + String.join(", ", never));
+        never.isEmpty() || never.size() > NAMED_MAX ? "" : "; missing: " + String.join(", ", never));
   }
 
   private static Map<String, List<Tried>> by(Function<Tried, String> key, List<Tried> tried) {
@@ -85,7 +86,7 @@ final class TriedText {
 
   /** The value of a flag, or the name of one that has none. */
   private static String word(String flags) {
-    return flags.isEmpty() ? "plain" : flags.replaceFirst("^--(\\S+ )?", "");
+    return flags.isEmpty() ? "default" : flags.replaceFirst("^--(\\S+ )?", "");
   }
 
   private void row(String name, List<String> cells) {

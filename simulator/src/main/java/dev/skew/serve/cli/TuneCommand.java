@@ -33,11 +33,12 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "tune",
     description = {
-      "Say whom alert rules would wake, when, and in vain; and what to write instead.",
+      "Evaluate alert rules against simulated faults and recommend changes.",
       "",
-      "Every seed is lived through with one fault of the scenario, which take turns, and again"
-          + " without any. Other thresholds and holds are tried on the first half of the seeds; what"
-          + " is recommended was better on the second half as well."
+      "Reports recall, time to detect and false positives. Each seed runs once with"
+ + " one of the scenario's faults, in rotation, and once with no fault. "
+ + "Thresholds and 'for' durations are selected on the first half of the seeds "
+ + "and validated on the second half."
     })
 final class TuneCommand implements Callable<Integer> {
 
@@ -46,14 +47,14 @@ final class TuneCommand implements Callable<Integer> {
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "RULES", description = "A rule file of Prometheus.")
+  @Parameters(paramLabel = "RULES", description = "Prometheus rule file or built-in name.")
   private Path rules = Path.of("");
 
   @Option(
       names = "--scenario",
       paramLabel = "FILE",
       required = true,
-      description = "What can go wrong.")
+      description = "Scenario with the faults to detect: a file or built-in name.")
   private Path scenario = Path.of("");
 
   @Option(
@@ -61,28 +62,28 @@ final class TuneCommand implements Callable<Integer> {
       paramLabel = "A..B",
       converter = SeedRange.Converter.class,
       defaultValue = "1..100",
-      description = "Live through these futures, two at least; ${DEFAULT-VALUE} unless told.")
+      description = "Seed range, at least two seeds (default: ${DEFAULT-VALUE}).")
   private SeedRange seeds = new SeedRange(1, 100);
 
   @Option(
       names = "--quiet-seeds",
       paramLabel = "A..B",
       converter = SeedRange.Converter.class,
-      description = "More futures in which nothing goes wrong, beyond those of --seeds.")
+      description = "Additional seeds to run with no fault, to refine the false positive rate.")
   private @Nullable SeedRange quietSeeds;
 
   @Option(
       names = "--against",
-      paramLabel = "OLD",
-      description = "An older version of the rules, to say what has changed.")
+      paramLabel = "RULES",
+      description = "Baseline rules to compare with on the same seeds.")
   private @Nullable Path against;
 
   @Option(
       names = {"--alertmanager", "--routing"},
       paramLabel = "FILE",
       description =
-          "An Alertmanager configuration. With it --require judges what people are told, with all"
-              + " delays of the Alertmanager, and not when alerts fire.")
+          "Alertmanager configuration. Makes --require apply to notifications, "
+ + "including Alertmanager delays, instead of firing alerts.")
   private @Nullable Path routing;
 
   @Option(
@@ -90,43 +91,42 @@ final class TuneCommand implements Callable<Integer> {
       paramLabel = "LIST",
       converter = Requirements.class,
       description =
-          "What all rules together must achieve, such as"
-              + " recall>=0.95,p95-delay<=2m,false-pages<=1/week; else the exit code is 1.")
+          "Exit 1 unless the rule file meets these requirements, such as "
+ + "recall>=0.95,p95-delay<=2m,false-pages<=1/week.")
   private List<Requirement> requirements = List.of();
 
   @Option(
       names = "--write",
       paramLabel = "FILE",
       description =
-          "Write the rules there as they should be: with all that is recommended, and else as they"
-              + " are.")
+          "Write a copy of the rule file with the recommendations applied.")
   private @Nullable Path better;
 
   @Option(
       names = "--report",
       paramLabel = "FILE.html",
-      description = "Write a page with plots there, whatever the --format.")
+      description = "Also write an HTML report with charts.")
   private @Nullable Path page;
 
   @Option(
       names = "--export",
       paramLabel = "DIR",
       description =
-          "Write the first run of each mistake there: a test for promtool test rules, and the"
-              + " telemetry as OpenMetrics.")
+          "Export the first miss of each fault and the first false positive as promtool"
+ + " rule tests and OpenMetrics files.")
   private @Nullable Path export;
 
   @Option(
       names = "--jobs",
-      paramLabel = "J",
-      description = "Runs at a time; all processors unless told.")
+      paramLabel = "N",
+      description = "Parallel runs (default: number of CPUs).")
   private @Nullable Integer jobs;
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "The report as text, json, html or junit; ${DEFAULT-VALUE} unless told.")
+      description = "Output format: text, json, html or junit (default: ${DEFAULT-VALUE}).")
   private TuneFormat format = TuneFormat.TEXT;
 
   @Mixin private ModelOption model = new ModelOption();
@@ -166,7 +166,7 @@ final class TuneCommand implements Callable<Integer> {
             ScenarioFile.read(scenario, services.parser(), model.value()).scenario());
     if (rehearsal.faults().isEmpty()) {
       throw new BadInputException(
-          scenario + ": has no fault in its timeline, so that there is nothing to find");
+          scenario + ": no faults to detect; add a fault to the timeline");
     }
     TuneExport target = export == null ? null : TuneExport.into(export);
     Tuning tuning = live(rehearsal, new Study(book, old));
@@ -177,7 +177,7 @@ final class TuneCommand implements Callable<Integer> {
       target.write(
           tuning,
           rehearsal,
-          new RuleFiles(List.of(rules), file.groups(), rehearsal.scenario().model()),
+          new RuleFiles(List.of(InputFiles.locate(rules, BuiltIns.Kind.RULES)), file.groups(), rehearsal.scenario().model()),
           console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
@@ -194,7 +194,7 @@ final class TuneCommand implements Callable<Integer> {
       write(better, BetterFile.of(rules.toString(), text, report.tuning()));
     } catch (BadFileException e) {
       throw new BadInputException(
-          better + ": not written, since the form of " + rules + " leaves no room for changes");
+          better + ": not written: cannot edit the YAML layout of " + rules + "; apply the recommendations manually");
     }
     if (format == TuneFormat.TEXT) {
       sayHowToCheck(better);
@@ -214,10 +214,10 @@ final class TuneCommand implements Callable<Integer> {
     console
         .out()
         .printf(
-            "%nThe better rules are in %s. To check them on fresh seeds:%n"
-                + "  ./skew tune %s --against %s --scenario %s%s --seeds %d..%d%n",
+            "%nRecommended rules written to %s. To validate them on new seeds:%n  %s "
+ + "tune %s --against %s --scenario %s%s --seeds %d..%d%n",
             file,
-            Words.quoted(file.toString()),
+            services.program(), Words.quoted(file.toString()),
             Words.quoted(rules.toString()),
             Words.quoted(scenario.toString()),
             model.argument(),
@@ -229,7 +229,7 @@ final class TuneCommand implements Callable<Integer> {
   private static void requireFolderOf(String option, @Nullable Path file) throws BadInputException {
     Path folder = file == null ? null : file.toAbsolutePath().normalize().getParent();
     if (file != null && (folder == null || !Files.isDirectory(folder))) {
-      throw new BadInputException(option + " " + file + ": there is no such folder");
+      throw new BadInputException(option + " " + file + ": directory does not exist");
     }
   }
 
@@ -237,14 +237,15 @@ final class TuneCommand implements Callable<Integer> {
     requireFolderOf("--write", better);
     requireFolderOf("--report", page);
     if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must lie in 1.." + JOBS_MAX + ", got " + jobs);
+      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
     }
     if (format == TuneFormat.JUNIT && requirements.isEmpty()) {
-      throw new BadInputException("--format junit tells whether --require is met; add it");
+      throw new BadInputException("--format junit requires --require");
     }
     if (seeds.count() < 2) {
       throw new BadInputException(
-          "--seeds: better rules are chosen on one half and proved on the other; write 1..100");
+          "--seeds: at least two seeds are required, one half to select settings and "
+ + "one to validate them; use a range such as 1..100");
     }
   }
 

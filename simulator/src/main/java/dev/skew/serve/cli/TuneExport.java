@@ -24,7 +24,7 @@ record TuneExport(Path folder) {
       return new TuneExport(folder);
     } catch (IOException e) {
       throw new BadInputException(
-          folder + ": is no folder to write into: " + InputFiles.reason(folder, e));
+          folder + ": cannot create directory: " + InputFiles.reason(folder, e));
     }
   }
 
@@ -32,7 +32,7 @@ record TuneExport(Path folder) {
   void write(Tuning tuning, Rehearsal rehearsal, RuleFiles rules, Console console)
       throws BadInputException {
     if (tuning.mistakes().isEmpty()) {
-      console.err().println("no mistake was made that could be written to " + folder);
+      console.err().println("no missed faults or false positives to export to " + folder);
     }
     SimulationRunner runner = rehearsal.runner();
     Set<Optional<FaultClass>> written = new HashSet<>();

@@ -34,7 +34,7 @@ import java.util.Set;
 /** A judgement of rules for people: what is found, by whom, in vain, and what would be better. */
 final class TuneText {
 
-  private static final String RULE = "%s %-15s %-18s %6s %6s  %-17s %6s";
+  private static final String RULE = "%s %-15s %-18s %6s %6s  %-20s %6s";
 
   private final Console console;
   private final PrintStream out;
@@ -48,14 +48,15 @@ final class TuneText {
     Tuning tuning = report.tuning();
     out.println(console.paint(Paint.STRONG, report.file() + " in " + tuning.scenario()));
     out.printf(
-        "Seeds %d..%d, each with one fault and again without: %s, %s of virtual time.%n",
+        "Seeds %d..%d, each with and without a fault: %s, %s of virtual time.%n",
         tuning.seeds().first(),
         tuning.seeds().last(),
         Words.count(tuning.futures(), "run"),
         Words.waiting(tuning.virtualMillis() / 1000.0));
     if (tuning.cutShort() > 0) {
       out.printf(
-          "%s ended early, at a broken promise; they count up to there.%n",
+          "%s stopped early on an invariant violation; results up to that point are "
+ + "included.%n",
           Words.count(tuning.cutShort(), "run"));
     }
     findings(report.findings());
@@ -81,16 +82,16 @@ final class TuneText {
 
   private void findings(List<Finding> findings) {
     if (!findings.isEmpty()) {
-      title("What the file alone shows");
+      title("Lint findings");
       findings.forEach(
           each -> row("line %-4d %s", each.problem().line(), each.problem().message()));
     }
   }
 
   private void faults(Tuning tuning) {
-    title("Is it found?");
+    title("Recall and time to detect");
     String form = "%-16s %9s  %-18s %6s %6s %6s  %-7s %s";
-    row(form, "fault", "found", "share", "p50", "p95", "p99", "medal", "first by");
+    row(form, "fault", "detected", "recall", "p50", "p95", "p99", "medal", "first alert");
     tuning
         .whole()
         .found()
@@ -109,8 +110,8 @@ final class TuneText {
   }
 
   private void rules(List<OfRule> rules, int width) {
-    title("Rules that fire");
-    row(RULE, padded("rule", width), "finds", "share", "p50", "p95", "in vain a week", "reset");
+    title("Rules that fired");
+    row(RULE, padded("rule", width), "fault", "recall", "p50", "p95", "false positives/week", "reset");
     for (OfRule rule : rules) {
       if (rule.silence().isEmpty()) {
         rule(rule, width);
@@ -124,7 +125,7 @@ final class TuneText {
     String inVain = Figures.inVain(score);
     String reset = Figures.delay(score.reset(50));
     if (!score.findsAnything()) {
-      row(RULE, padded(name, width), "nothing", "", "", "", inVain, "");
+      row(RULE, padded(name, width), "none", "", "", "", inVain, "");
     }
     for (Map.Entry<FaultClass, Found> each : score.found().entrySet()) {
       Found found = each.getValue();
@@ -147,7 +148,7 @@ final class TuneText {
 
   private void silent(List<OfRule> rules, int width) {
     if (rules.stream().anyMatch(rule -> rule.silence().isPresent())) {
-      title("Rules that never fire");
+      title("Rules that never fired");
       for (OfRule rule : rules) {
         Optional<Silence> silence = rule.silence();
         silence.ifPresent(
@@ -168,15 +169,15 @@ final class TuneText {
     if (receivers.isEmpty()) {
       return;
     }
-    title("Who is told");
+    title("Notifications");
     String form = "%-16s %-15s %-18s %6s %6s  %s";
-    row(form, "receiver", "of", "share", "p50", "p95", "in vain a week");
+    row(form, "receiver", "fault", "recall", "p50", "p95", "false positives/week");
     receivers.forEach(
         (name, score) -> {
           String inVain = Figures.rate(score.falseAlarmsPerWeek());
           String who = name;
           if (!score.findsAnything()) {
-            row(form, who, "nothing", "", "", "", inVain);
+            row(form, who, "none", "", "", "", inVain);
           }
           for (Map.Entry<FaultClass, Found> each : score.found().entrySet()) {
             Found found = each.getValue();
@@ -198,9 +199,9 @@ final class TuneText {
   }
 
   private void against(Score present, Comparison comparison) {
-    title("Against the older rules");
+    title("Comparison with the baseline rules");
     String form = "%-16s %-22s %-18s %s";
-    row(form, "fault", "found", "p50", "goes unnoticed");
+    row(form, "fault", "detected", "p50", "change in time undetected");
     present
         .found()
         .forEach(
@@ -219,21 +220,21 @@ final class TuneText {
               }
             });
     row(
-        "in vain a week   %s, was %s",
+        "false positives/week: %s, was %s",
         Figures.rate(present.falseAlarmsPerWeek()),
         Figures.rate(comparison.old().falseAlarmsPerWeek()));
   }
 
   private static String longer(Estimate seconds) {
     return seconds.mean() == 0
-        ? "as long"
+        ? "none"
         : String.format(
             Locale.ROOT, "%+.0f s [%.0f, %.0f]", seconds.mean(), seconds.low(), seconds.high());
   }
 
   private void advice(Tuning tuning) {
     Tuning.Seeds seeds = tuning.seeds();
-    title("Better");
+    title("Recommendations");
     boolean isAny = false;
     for (OfRule rule : tuning.rules()) {
       if (rule.advice().isPresent()) {
@@ -245,13 +246,13 @@ final class TuneText {
     tuning.additions().forEach((fault, addition) -> addition(fault, addition, recorded));
     tuning
         .missed()
-        .forEach(fault -> row("# %s: no shipped rule finds it and is calm else", fault.label()));
+        .forEach(fault -> row("# %s: no built-in rule detects this fault without false positives", fault.label()));
     if (isAny || !tuning.additions().isEmpty()) {
       out.printf(
-          "%nChosen on seeds %d..%d; these figures are of seeds %d..%d, which had no part in it.%n",
+          "%nSelected on seeds %d..%d; the figures above are from held-out seeds %d..%d.%n",
           seeds.first(), seeds.lastOfChoice(), seeds.lastOfChoice() + 1, seeds.last());
     } else {
-      row("No other threshold and no other for would have done better.");
+      row("No other threshold or 'for' duration was significantly better.");
     }
   }
 
@@ -265,13 +266,13 @@ final class TuneText {
       row("- record: %s", YamlText.blockValue(each.name()));
       row("  expr: %s", YamlText.blockValue(PromqlEngine.format(each.expression())));
     }
-    row("- alert: %s  # of %s", addition.rule().name(), addition.file());
+    row("- alert: %s  # from %s", addition.rule().name(), addition.file());
     row("  expr: %s", YamlText.blockValue(PromqlEngine.format(addition.rule().expression())));
     row("  for: %s", Durations.format(addition.rule().forMillis()));
     row(
-        "    # %s: found %d of %d times; after %s",
+        "    # %s: detected %d of %d; median time to detect %s",
         fault.label(), found.times(), found.of(), Figures.delay(found.delay(50)));
-    row("    # alarms in vain: %d", addition.score().inVain());
+    row("    # false positives: %d", addition.score().inVain());
   }
 
   private void advice(OfRule rule, Advice advice) {
@@ -285,7 +286,7 @@ final class TuneText {
               Found before = advice.before().found().get(fault);
               if (before != null && found.times() + before.times() > 0) {
                 row(
-                    "    # %s: found %d of %d times, was %d; after %s, was %s",
+                    "    # %s: detected %d of %d, was %d; median time to detect %s, was %s",
                     fault.label(),
                     found.times(),
                     found.of(),
@@ -294,16 +295,16 @@ final class TuneText {
                     Figures.delay(before.delay(50)));
               }
             });
-    row("    # alarms in vain: %d, was %d", advice.after().inVain(), advice.before().inVain());
+    row("    # false positives: %d, was %d", advice.after().inVain(), advice.before().inVain());
   }
 
   private void requirements(List<Requirement.Judged> judged) {
     if (!judged.isEmpty()) {
-      title("Required");
+      title("Requirements");
       for (Requirement.Judged each : judged) {
         String verdict =
             each.isMet() ? console.paint(Paint.GOOD, "met") : console.paint(Paint.BAD, "not met");
-        row("%s: %s, it is %s", each.what(), verdict, each.found());
+        row("%s: %s, measured %s", each.what(), verdict, each.found());
       }
     }
   }
