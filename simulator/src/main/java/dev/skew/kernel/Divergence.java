@@ -72,6 +72,6 @@ public record Divergence(
   }
 
   private static String lineOf(@Nullable Moment moment) {
-    return moment == null ? "(had ended)" : moment.line();
+    return moment == null ? "(end of trace)" : moment.line();
   }
 }

@@ -25,23 +25,23 @@ final class ByzantineLines {
       return once(
           "lie of " + lie.node(),
           Level.FAULT,
-          "%s tells %s its first lie: %s of %s"
+          "%s sent %s its first Byzantine response: %s for key %s"
               .formatted(lie.node(), lie.peer(), lie.what(), lie.key()));
     }
     if (event instanceof Accused accused) {
       return once(
           accused.node() + " accuses " + accused.peer(),
           Level.NOTE,
-          "%s accuses %s of a lie about %s"
+          "%s accused %s of a Byzantine response for key %s"
               .formatted(accused.node(), accused.peer(), accused.key()));
     }
     if (event instanceof QuarantineDecided decided) {
-      String verdict = decided.isLifted() ? " is out of quarantine" : " is in quarantine";
-      String by = ", by decision " + decided.epoch() + " of the majority";
+      String verdict = decided.isLifted() ? " released from quarantine" : " quarantined";
+      String by = " by majority vote (epoch " + decided.epoch() + ")";
       return Optional.of(new Line(Level.HEAL, decided.peer() + verdict + by));
     }
     if (event instanceof ChargeDismissed dismissed) {
-      String text = dismissed.peer() + " stays: " + dismissed.reason();
+      String text = dismissed.peer() + " not quarantined: " + dismissed.reason();
       return once(text, Level.NOTE, text);
     }
     return Optional.empty();
@@ -52,7 +52,7 @@ final class ByzantineLines {
       return Optional.of(
           new Line(
               Level.FAULT,
-              "%s votes for %s in term %d, after it has voted for %s"
+              "%s voted for %s in term %d after already voting for %s"
                   .formatted(lie.node(), lie.peer(), lie.term(), lie.voted())));
     }
     if (event instanceof VoteEvent.Accused accused) {
@@ -60,12 +60,12 @@ final class ByzantineLines {
       return once(
           accused.node() + " accuses " + proof.voter(),
           Level.NOTE,
-          "%s accuses %s of two votes in term %d, for %s and for %s"
+          "%s accused %s of voting twice in term %d, for %s and %s"
               .formatted(
                   accused.node(), proof.voter(), proof.term(), proof.candidate(), proof.other()));
     }
     if (event instanceof VoteEvent.Expelled expelled) {
-      String text = expelled.peer() + " is no member any more, by decision of the group";
+      String text = expelled.peer() + " removed from the cluster for voting twice";
       return once(text, Level.HEAL, text);
     }
     return Optional.empty();

@@ -10,9 +10,9 @@ final class ClockSentences {
   private ClockSentences() {}
 
   static String of(ClockStepped stepped) {
-    String way = stepped.byNanos() < 0 ? " back by " : " ahead by ";
+    String way = stepped.byNanos() < 0 ? " back by " : " forward by ";
     return stepped.program()
-        + " sets the clock of "
+        + " stepped the clock of "
         + stepped.node()
         + way
         + seconds(stepped.byNanos());
@@ -20,8 +20,11 @@ final class ClockSentences {
 
   static String of(NtpdLogged logged) {
     String way = logged.offsetNanos() < 0 ? " ahead" : " behind";
-    String end = logged.finding() == NtpdLogged.Finding.PANIC ? ", and gives up" : "";
-    return "ntpd finds the clock of "
+    String end =
+        logged.finding() == NtpdLogged.Finding.PANIC
+            ? " and exited (panic threshold exceeded)"
+            : "";
+    return "ntpd measured the clock of "
         + logged.node()
         + " "
         + seconds(logged.offsetNanos())

@@ -59,14 +59,14 @@ final class Criteria {
             "%,d of %,d acknowledged writes lost (%s)",
             loss.lost(), loss.acknowledged(), percent(share));
     if (loss.unjudged() > 0) {
-      detail += format(", %,d could not be judged", loss.unjudged());
+      detail += format(", %,d could not be checked", loss.unjudged());
     }
     if (!loss.isFinal() && loss.lost() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
-      detail = "the run was stopped before its end, where alone it can be judged";
+      detail = "the run was stopped early; data loss is checked only at the end";
     } else if (loss.acknowledged() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
-      detail = "no store acknowledged a write";
+      detail = "no acknowledged writes";
     } else if (loss.lost() == 0 && (isBeyondRetention || loss.unjudged() == loss.acknowledged())) {
       judgement = Judgement.NOT_APPLICABLE;
     }
@@ -79,11 +79,13 @@ final class Criteria {
     figures.put("resolved", resolved);
     String detail =
         conflicts == 0
-            ? "there was no conflict"
-            : format("%s of %,d conflicts, at least 99 %% wanted", percent(resolved), conflicts);
+            ? "no conflicts"
+            : format(
+                "%s of %s (target: at least 99 %%)",
+                percent(resolved), Sentences.count(conflicts, "conflict"));
     return new Criterion(
         "conflicts-resolved",
-        "conflicts resolve themselves",
+        "conflicts auto-resolved",
         conflicts == 0 ? Judgement.NOT_APPLICABLE : judge(resolved >= CONFLICTS_RESOLVED),
         detail,
         figures);
@@ -100,7 +102,7 @@ final class Criteria {
         "degradation, not failure",
         asked == 0 ? Judgement.NOT_APPLICABLE : judge(failed == 0),
         asked == 0
-            ? "nothing was asked"
+            ? "no requests"
             : format(
                 "degraded for %,.0f s of %,.0f s, failed for %,.0f s", degraded, asked, failed),
         figures);
@@ -116,21 +118,21 @@ final class Criteria {
     Judgement judgement = Judgement.NOT_APPLICABLE;
     String detail;
     if (!recovery.faulty()) {
-      detail = "there was no fault";
+      detail = "no faults";
     } else if (recovered) {
       judgement = judge(recovery.seconds() < RECOVERY_SECONDS && !recovery.remedied());
       detail =
-          format("well again within %.1f s of every fault", recovery.seconds())
-              + (recovery.inForce() ? ", one of which was never ended" : "")
-              + (recovery.remedied() ? ", but with an operator's help" : "");
+          format("recovered within %.1f s of every fault", recovery.seconds())
+              + (recovery.inForce() ? ", with a fault still active" : "")
+              + (recovery.remedied() ? ", but only after an operator action" : "");
     } else if (recovery.inForce()) {
-      detail = "a fault was never ended, and all was not well with it";
+      detail = "not recovered; a fault was still active at the end of the run";
     } else {
       boolean tooEarly = recovery.unwellSeconds() < RECOVERY_SECONDS;
       judgement = tooEarly ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET;
       detail =
-          format("not well for %.1f s after a fault", recovery.unwellSeconds())
-              + (tooEarly ? ", when the run ended: too early to judge" : "");
+          format("not recovered %.1f s after a fault", recovery.unwellSeconds())
+              + (tooEarly ? "; the run ended too early to evaluate" : "");
     }
     return new Criterion(
         "automatic-recovery", "automatic recovery in 5 min", judgement, detail, figures);
@@ -150,9 +152,9 @@ final class Criteria {
         "audit trail preserved",
         all == 0 ? Judgement.NOT_APPLICABLE : judge(gaps == 0),
         all == 0
-            ? "nothing was done"
+            ? "no faults or operator actions"
             : format(
-                "%,d begun, %,d ended, %,d refused; %,d missing in the trace, %,d invented",
+                "%,d started, %,d ended, %,d refused; %,d missing from the trace, %,d spurious",
                 findings.begun(),
                 findings.ended(),
                 findings.refused(),

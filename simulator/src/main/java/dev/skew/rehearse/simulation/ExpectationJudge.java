@@ -161,11 +161,11 @@ final class ExpectationJudge {
     }
     if (stopped && stoppedNanos < endNanos) {
       return new Report.ExpectationResult(
-          what, false, "the run was stopped before it could be judged", scope);
+          what, false, "not evaluated: the run was stopped early", scope);
     }
     if (stoppedNanos < startNanos) {
       return new Report.ExpectationResult(
-          what, false, "its time had not come", Report.Scope.NO_SEED);
+          what, false, "not evaluated: its time window had not started", Report.Scope.NO_SEED);
     }
     end(stoppedNanos);
     if (isKnownAtEndOnly()) {

@@ -86,7 +86,7 @@ final class OperationMeters {
 
       @Override
       public String excuse() {
-        return "nobody asked";
+        return "no requests";
       }
     };
   }
@@ -162,7 +162,7 @@ final class OperationMeters {
 
       @Override
       public String excuse() {
-        return "nobody was answered";
+        return "no successful requests";
       }
 
       @Override

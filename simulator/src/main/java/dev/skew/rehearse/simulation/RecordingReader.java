@@ -52,7 +52,7 @@ public final class RecordingReader {
     JsonNode header = next();
     if (header == null || !isNumber(header, RecordingFormat.FORMAT)) {
       throw new UnreadableRecordingException(
-          "this is no recording: its first line does not say so");
+          "not a Skew recording: line 1 has no recording header");
     }
     int number = header.path(RecordingFormat.FORMAT).asInt();
     if (number < 1 || number > RecordingFormat.NUMBER) {
@@ -63,17 +63,17 @@ public final class RecordingReader {
     }
     if (!isText(header, RecordingFormat.VERSION) || !isNumber(header, RecordingFormat.SEED)) {
       throw new UnreadableRecordingException(
-          "line " + lineNumber + ": it must name version and seed");
+          "line " + lineNumber + ": the header must contain version and seed");
     }
     if (header.has(RecordingFormat.UNTIL) && !isInstant(header, RecordingFormat.UNTIL)) {
       throw new UnreadableRecordingException(
-          "line " + lineNumber + ": until must be an instant in nanoseconds");
+          "line " + lineNumber + ": until must be a virtual time in nanoseconds");
     }
     Model model = model(header);
-    JsonNode scenario = needed("its scenario");
+    JsonNode scenario = needed("the scenario");
     if (!isText(scenario, RecordingFormat.SCENARIO_FILE)
         || !isText(scenario, RecordingFormat.SCENARIO_TEXT)) {
-      throw new UnreadableRecordingException("line " + lineNumber + ": it must hold the scenario");
+      throw new UnreadableRecordingException("line " + lineNumber + ": expected the scenario");
     }
     readHistory();
     return new Recording(
@@ -95,8 +95,7 @@ public final class RecordingReader {
       return Model.UNVERSIONED;
     }
     if (!isNumber(header, RecordingFormat.MODEL)) {
-      throw new UnreadableRecordingException(
-          "line " + lineNumber + ": model must be a whole number");
+      throw new UnreadableRecordingException("line " + lineNumber + ": model must be an integer");
     }
     try {
       return Model.of(header.path(RecordingFormat.MODEL).asLong());
@@ -110,11 +109,11 @@ public final class RecordingReader {
     while (!ended && flaw == null) {
       JsonNode line = next();
       if (line == null) {
-        flaw = flaw == null ? "cut after line " + lineNumber : flaw;
+        flaw = flaw == null ? "truncated after line " + lineNumber : flaw;
       } else {
         ended = line.path(RecordingFormat.END).asBoolean();
         if (!ended && !isCommand(line) && !isCheckpoint(line)) {
-          flaw = "line " + lineNumber + ": neither a command nor a checkpoint";
+          flaw = "line " + lineNumber + ": expected a command or a checkpoint";
         }
       }
     }
@@ -166,9 +165,9 @@ public final class RecordingReader {
     JsonNode line = next();
     if (line == null) {
       throw new UnreadableRecordingException(
-          "cut before "
+          "truncated before the end of "
               + what
-              + " was whole: there is nothing to replay"
+              + "; nothing to replay"
               + (flaw == null ? "" : " (" + flaw + ")"));
     }
     return line;
@@ -190,7 +189,7 @@ public final class RecordingReader {
       }
       flaw = "line " + lineNumber + ": not a JSON object";
     } catch (JsonProcessingException e) {
-      flaw = "line " + lineNumber + ": cut or damaged";
+      flaw = "line " + lineNumber + ": truncated or corrupt";
     }
     return null;
   }

@@ -22,34 +22,33 @@ final class ReplicaSentences {
       return Optional.of(stopped(node, stopped.thread(), stopped.error()));
     }
     if (event instanceof ReplicaEvent.Promoted promoted) {
-      String how =
-          promoted.isForced() ? " is the primary by force, with " : " is the primary, with ";
+      String how = promoted.isForced() ? " force-promoted to primary" : " promoted to primary";
       String what = promoted.executed().toString();
-      return note(node + how + (what.isEmpty() ? "nothing" : what));
+      return note(node + how + "; executed GTID set: " + (what.isEmpty() ? "empty" : what));
     }
     if (event instanceof ReplicaEvent.Followed followed) {
       return note(node + " replicates from " + followed.source());
     }
     if (event instanceof ReplicaEvent.ReadOnlySet set) {
-      return note(node + (set.isOn() ? " takes no writes (super_read_only)" : " takes writes"));
+      return note(node + (set.isOn() ? " is read-only (super_read_only)" : " is writable"));
     }
     if (event instanceof ReplicaEvent.TakeoverFailed failed) {
-      return note(node + " does not become the primary: " + failed.reason());
+      return note(node + " was not promoted: " + failed.reason());
     }
     if (event instanceof ReplicaEvent.DiskFull) {
-      return note(node + " has no room for its binary log: whoever commits waits");
+      return note(node + " has no disk space for its binary log; commits are blocked");
     }
     if (event instanceof ReplicaEvent.CopyRefused refused) {
-      return note(node + " has no room for a copy of " + refused.donor() + " and asks again");
+      return note(node + " has no disk space to clone " + refused.donor() + "; retrying");
     }
     if (event instanceof ReplicaEvent.SourceLost lost) {
-      return note(node + " has lost its source " + lost.source() + " and dials again");
+      return note(node + " lost the connection to source " + lost.source() + "; reconnecting");
     }
     if (event instanceof ReplicaEvent.Left) {
-      return note(node + " is no replica any more");
+      return note(node + " is no longer a replica");
     }
     if (event instanceof ReplicaEvent.Rebuilt rebuilt) {
-      return Optional.of(new Line(Level.HEAL, node + " is a copy of " + rebuilt.source()));
+      return Optional.of(new Line(Level.HEAL, node + " rebuilt from " + rebuilt.source()));
     }
     return Optional.empty();
   }

@@ -11,6 +11,11 @@ import java.util.Locale;
 public final class Sentences {
 
   private Sentences() {}
+  /** A number with its noun: {@code 1 conflict}, {@code 1,200 conflicts}. */
+
+  static String count(long count, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+  }
 
   static String of(Expectation expectation) {
     StringBuilder sentence = new StringBuilder();
@@ -29,7 +34,7 @@ public final class Sentences {
     }
     appendSpan(sentence, expectation.span());
     if (expectation.seeds() == Expectation.Seeds.SOME) {
-      sentence.append(" in some run of a sweep");
+      sentence.append(" in at least one run of a sweep");
     }
     return sentence.toString();
   }
@@ -92,8 +97,8 @@ public final class Sentences {
     boolean whole = span.start().isZero() && span.end() == null;
     switch (span.edge()) {
       case END -> {}
-      case ANY -> sentence.append(" at some time");
-      case ALWAYS -> sentence.append(" all the time");
+      case ANY -> sentence.append(" at least once");
+      case ALWAYS -> sentence.append(" at all times");
     }
     if (!whole) {
       sentence.append(" from ").append(clock(span.start())).append(" to ");

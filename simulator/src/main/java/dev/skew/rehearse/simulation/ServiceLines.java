@@ -23,14 +23,18 @@ final class ServiceLines {
   Optional<String> of(ServiceEvent event) {
     if (event instanceof ServiceEvent.BreakerChanged changed) {
       return Optional.of(
-          changed.node() + ": breaker of " + changed.edge() + " is " + changed.to().label());
+          changed.node()
+              + ": circuit breaker on "
+              + changed.edge()
+              + " is "
+              + changed.to().label());
     }
     if (event instanceof ServiceEvent.CallRefused refused) {
-      return once(refused.service() + " turns requests away: " + refused.reason());
+      return once(refused.service() + " is rejecting requests: " + refused.reason());
     }
     if (event instanceof ServiceEvent.CallWithheld withheld
         && !withheld.reason().equals("breaker")) {
-      return once(withheld.edge() + " withholds calls: " + withheld.reason());
+      return once(withheld.edge() + " is suppressing calls: " + withheld.reason());
     }
     if (event instanceof ServiceEvent.AttemptEnded ended && ended.outcome().equals("timeout")) {
       return once("first timeout on " + ended.edge());

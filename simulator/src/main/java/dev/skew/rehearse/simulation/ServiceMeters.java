@@ -126,7 +126,7 @@ final class ServiceMeters {
 
       @Override
       public String excuse() {
-        return "no service asked another";
+        return "no calls between services";
       }
     };
   }

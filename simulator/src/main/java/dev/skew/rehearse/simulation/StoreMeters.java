@@ -128,7 +128,7 @@ final class StoreMeters {
 
       @Override
       public String excuse() {
-        return "there was no conflict";
+        return "no conflicts";
       }
     };
   }

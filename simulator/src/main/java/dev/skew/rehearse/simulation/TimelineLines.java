@@ -61,7 +61,8 @@ final class TimelineLines {
     List<TimelineEntry> entries = new ArrayList<>(lines.stream().map(Line::entry).toList());
     if (omitted > 0) {
       String text =
-          omitted + " more notes left out, repetitions first; --trace FILE has everything";
+          Sentences.count(omitted, "more note")
+              + " omitted, most repeated first; use --trace FILE for all events";
       entries.add(new TimelineEntry(endNanos, Level.NOTE, text));
     }
     return entries;

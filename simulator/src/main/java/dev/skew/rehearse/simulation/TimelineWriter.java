@@ -70,14 +70,12 @@ final class TimelineWriter {
     } else if (event instanceof ProcessPanicked panicked) {
       add(atNanos, Level.FAULT, panicked.node() + " panicked: " + panicked.complaint());
     } else if (event instanceof WritesLost lost) {
-      String torn = lost.torn() ? ", the first of them torn" : "";
-      add(
-          atNanos,
-          Level.FAULT,
-          lost.node() + " lost " + lost.records() + " log records that were not synced" + torn);
+      String torn = lost.torn() ? ", starting with a torn write" : "";
+      String records = Sentences.count(lost.records(), "unsynced log record");
+      add(atNanos, Level.FAULT, lost.node() + " lost " + records + torn);
     } else if (event instanceof VersionStarted started) {
-      String was = ", was " + started.former();
-      add(atNanos, Level.NOTE, started.node() + " starts with " + started.version() + was);
+      String was = " (was " + started.former() + ")";
+      add(atNanos, Level.NOTE, started.node() + " started with " + started.version() + was);
     } else if (event instanceof ClockStepped stepped) {
       if (!stepped.program().equals("date")) { // which is told as the command that it was
         add(atNanos, Level.HEAL, ClockSentences.of(stepped));
@@ -96,32 +94,31 @@ final class TimelineWriter {
   private void onStore(long atNanos, StoreEvent event) {
     byzantine.of(event).ifPresent(line -> add(atNanos, line.level(), line.text()));
     if (event instanceof StoreEvent.PeerJudged judged) {
-      String verdict = judged.isSuspect() ? " takes " : " sees ";
-      String what = judged.isSuspect() ? " to be down" : " again";
-      add(atNanos, Level.NOTE, judged.node() + verdict + judged.peer() + what);
+      String state = judged.isSuspect() ? " as down" : " as up";
+      add(atNanos, Level.NOTE, judged.node() + " marked " + judged.peer() + state);
     } else if (event instanceof StoreEvent.RevisionHeard heard) {
-      String from = " from a beacon of " + heard.peer();
-      add(atNanos, Level.NOTE, heard.node() + " hears of " + heard.version() + from);
+      String from = " through a beacon from " + heard.peer();
+      add(atNanos, Level.NOTE, heard.node() + " learned of " + heard.version() + from);
     } else if (event instanceof StoreEvent.StateHashDiffered differed && differingHashes++ == 0) {
       add(atNanos, Level.NOTE, disagreement(differed));
     } else if (event instanceof StoreEvent.ConflictQueued queued && queuedConflicts++ == 0) {
       add(
           atNanos,
           Level.NOTE,
-          "first conflict for an operator: %s of %s, %d versions"
+          "first conflict queued for manual merge: %s on key %s, %d siblings"
               .formatted(queued.ticket(), queued.key(), queued.versions()));
     } else if (event instanceof StoreEvent.MergeRefused refused) {
       add(
           atNanos,
           Level.NOTE,
-          refused.node() + " does not merge " + refused.key() + ": " + refused.reason());
+          refused.node() + " cannot merge " + refused.key() + ": " + refused.reason());
     } else if (event instanceof StoreEvent.ConflictDetected conflict && conflicts++ == 0) {
       add(atNanos, Level.NOTE, "first conflict: " + conflict.key() + " on " + conflict.node());
     }
   }
 
   private static String disagreement(StoreEvent.StateHashDiffered differed) {
-    return "first hashes of the same rows that differ: %s with %s, %s with %s"
+    return "first hash mismatch on identical rows: %s runs %s, %s runs %s"
         .formatted(differed.node(), differed.own(), differed.peer(), differed.theirs());
   }
 
@@ -134,7 +131,7 @@ final class TimelineWriter {
         new TimelineEntry(
             violation.atNanos(),
             Level.VIOLATION,
-            violation.invariant() + " broken: " + violation.detail()));
+            violation.invariant() + " violated: " + violation.detail()));
   }
 
   List<TimelineEntry> entries(long endNanos) {
@@ -142,7 +139,7 @@ final class TimelineWriter {
     violations.forEach(
         (invariant, count) -> {
           if (count > MOST_VIOLATIONS) {
-            String more = " broken: " + (count - MOST_VIOLATIONS) + " more like these";
+            String more = " violated: " + (count - MOST_VIOLATIONS) + " more not shown";
             all.add(new TimelineEntry(endNanos, Level.VIOLATION, invariant + more));
           }
         });
@@ -151,14 +148,14 @@ final class TimelineWriter {
 
   /** An alert begins to fire, or the last of its name is over. */
   void onAlert(long atNanos, String alert, boolean isBegun) {
-    add(atNanos, Level.NOTE, "alert " + alert + (isBegun ? " fires" : " is over"));
+    add(atNanos, Level.NOTE, "alert " + alert + (isBegun ? " firing" : " resolved"));
   }
 
   private void onFault(long atNanos, FaultEvent fault) {
     if (fault instanceof FaultEvent.Injected injected) {
       add(atNanos, Level.FAULT, injected.line() + on(injected.nodes()));
     } else if (fault instanceof FaultEvent.Cleared cleared) {
-      add(atNanos, Level.HEAL, "over: " + cleared.line() + on(cleared.nodes()));
+      add(atNanos, Level.HEAL, "ended: " + cleared.line() + on(cleared.nodes()));
     } else if (fault instanceof FaultEvent.Refused refused) {
       answer(atNanos, "refused: " + refused.line() + ": " + refused.reason());
     } else if (fault instanceof FaultEvent.Answered answered) {
@@ -178,23 +175,23 @@ final class TimelineWriter {
     } else if (notice instanceof RaftNotice.RoleChanged changed) {
       if (changed.to() == Role.LEADER) {
         String after = campaigns > 1 ? " after " + campaigns + " campaigns" : "";
-        add(atNanos, Level.NOTE, node + " leads in term " + changed.term() + after);
+        add(atNanos, Level.NOTE, node + " became leader in term " + changed.term() + after);
         campaigns = 0;
       } else if (changed.from() == Role.LEADER) {
-        add(atNanos, Level.NOTE, node + " no longer leads");
+        add(atNanos, Level.NOTE, node + " lost leadership");
       }
     } else if (notice instanceof RaftNotice.QuorumLost lost) {
-      add(atNanos, Level.NOTE, node + " hears no majority in term " + lost.term());
+      add(atNanos, Level.NOTE, node + " lost quorum in term " + lost.term());
     }
   }
 
   private void onMachine(long atNanos, MachineChanged changed) {
     switch (changed.status()) {
       case "down" -> add(atNanos, Level.FAULT, changed.node() + " is down");
-      case "paused" -> add(atNanos, Level.FAULT, changed.node() + " is frozen");
+      case "paused" -> add(atNanos, Level.FAULT, changed.node() + " is paused");
       case "running" -> {
         if (atNanos > 1_000_000_000L) {
-          add(atNanos, Level.HEAL, changed.node() + " runs");
+          add(atNanos, Level.HEAL, changed.node() + " is up");
         }
       }
       default -> {}

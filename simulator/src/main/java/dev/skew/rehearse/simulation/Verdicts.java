@@ -89,8 +89,8 @@ final class Verdicts {
     for (CheckReport report : reports(invariant.label(), target)) {
       if (!report.violations().isEmpty()) {
         Violation first = report.violations().get(0);
-        return report.violationCount()
-            + " found, the first at "
+        return Sentences.count(report.violationCount(), "violation")
+            + ", first at "
             + new SimTime(first.atNanos())
             + ": "
             + first.detail();
@@ -100,7 +100,7 @@ final class Verdicts {
       }
     }
     long checked = checked(invariant, target);
-    return checked == 0 ? "there was nothing to check" : "holds, " + checked + " checked";
+    return checked == 0 ? "nothing to check" : "holds, " + checked + " checked";
   }
 
   /** How much was looked at for an invariant. */

@@ -83,7 +83,7 @@ final class AcknowledgedWrites implements Checker {
         continue;
       }
       if (writes.merges) {
-        findings.undecided("sums and sets are not judged, as of " + writes.key);
+        findings.undecided("counters and sets are not checked, such as " + writes.key);
       } else {
         judge(writes, writes.acknowledged, new FinalValues(writes, log, store), atNanos);
       }
@@ -106,7 +106,7 @@ final class AcknowledgedWrites implements Checker {
             all, "the age of a value of " + writes.key + " is unknown", "writeDigests");
       }
       findings.undecided(
-          "nobody can say what became of "
+          "cannot determine the outcome of writes to "
               + writes.key
               + (values.values().isEmpty() ? ": no live replica" : ": holds " + values.values()));
       return;
@@ -119,13 +119,13 @@ final class AcknowledgedWrites implements Checker {
     long fresh = ofKey.countAfter(standsSince, isSettled, false) - missing;
     if (fresh > 0) {
       unresolved += fresh;
-      findings.undecided("replicas had not settled at the end, as of " + writes.key);
+      findings.undecided("replicas had not caught up by the end of the run on " + writes.key);
     }
     if (ofKey.hasForgottenAfter(standsSince)) {
       unresolved += ofKey.forgottenCount();
       findings.beyondRetention(
           ofKey.forgottenCount(),
-          "more writes of " + writes.key + " may be lost than were counted",
+          "more writes to " + writes.key + " may be lost than were counted",
           "acknowledgedWrites");
     }
     if (missing > 0) {
@@ -135,24 +135,24 @@ final class AcknowledgedWrites implements Checker {
   }
 
   private static String detail(WriteLog.OfKey writes, long missing) {
-    String what = missing == 1 ? " acknowledged write of " : " acknowledged writes of ";
-    return missing + what + writes.key + (missing == 1 ? " is lost" : " are lost");
+    String what = missing == 1 ? " acknowledged write to " : " acknowledged writes to ";
+    return missing + what + writes.key + (missing == 1 ? " was lost" : " were lost");
   }
 
   private String evidence(WriteLog.OfKey writes, FinalValues values, long standsSince) {
     List<String> lines = new ArrayList<>();
     for (String value : values.values()) {
       KnownWrite write = writes.find(value);
-      lines.add(write == null ? "stands: " + value : "stands: " + write);
+      lines.add(write == null ? "final: " + value : "final: " + write);
     }
     if (values.isAbsentSomewhere()) {
-      lines.add("a replica holds nothing");
+      lines.add("a replica has no value");
     }
     int named = 0;
     for (KnownWrite write : writes.answered()) {
       boolean isLost = write.acknowledged && write.begunNanos > standsSince;
       if (isLost && (!write.isDeletion || isRegister) && named++ < NAMED) {
-        lines.add("lost: " + write);
+        lines.add("lost:  " + write);
       }
     }
     return String.join("\n", lines);

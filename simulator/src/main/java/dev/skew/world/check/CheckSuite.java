@@ -19,7 +19,7 @@ public final class CheckSuite implements HistoryObserver {
   public static final String BEYOND_RETENTION = "beyond-retention";
 
   private static final ViolationListener NOBODY = violation -> {};
-  private static final String NOT_WATCHED = "no nodes were watched";
+  private static final String NOT_WATCHED = "no consensus members were observed";
 
   private final CheckOptions options;
   private final Map<CheckKind, Findings> findings = new EnumMap<>(CheckKind.class);

@@ -105,7 +105,11 @@ final class CommittedLog {
     agreement.violation(
         atNanos,
         "two entries were committed at index " + index,
-        node + " has one of term " + term + ", the first was of term " + entries.get(index, TERM));
+        node
+            + " has an entry from term "
+            + term
+            + "; the first committed entry was from term "
+            + entries.get(index, TERM));
   }
 
   /** Estimated heap of entries and request ids. */

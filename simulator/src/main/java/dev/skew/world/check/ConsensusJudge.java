@@ -136,7 +136,7 @@ final class ConsensusJudge {
     if (changed <= Math.min(member.commit, member.lastIndex)) {
       promises.agreement.violation(
           atNanos,
-          node + " replaced entry " + changed + ", which it held as committed",
+          node + " replaced entry " + changed + ", which it had already committed",
           node + " had committed up to " + member.commit);
     }
     for (long index = changed; index <= lastIndex; index++) {
@@ -182,13 +182,13 @@ final class ConsensusJudge {
               + index
               + " of term "
               + term
-              + (isOther ? " has two contents" : " has two predecessors"),
+              + (isOther ? " has two different payloads" : " has two different predecessors"),
           isOther
-              ? node + " holds another content than was seen there first"
+              ? node + " has a different payload from the one first observed"
               : node
-                  + " holds it after an entry of term "
+                  + " has it after an entry of term "
                   + before
-                  + ", it was first seen after one of term "
+                  + "; it was first observed after an entry of term "
                   + knownBefore);
     }
   }
@@ -198,8 +198,8 @@ final class ConsensusJudge {
     if (commit < member.commit) {
       promises.commitMonotone.violation(
           atNanos,
-          node + " went back from commit index " + member.commit + " to " + commit,
-          "life " + member.life + " of " + node + ", term " + term);
+          node + " moved its commit index back from " + member.commit + " to " + commit,
+          "incarnation " + member.life + " of " + node + ", term " + term);
     }
     promises.commitMonotone.checked();
     long from = member.commit == 0 ? Math.max(0, commit - RECHECKED) : member.commit;
@@ -222,7 +222,7 @@ final class ConsensusJudge {
     if (missing > 0) {
       promises.completeness.violation(
           atNanos,
-          node + " leads term " + term + " without entry " + missing + ", committed before",
+          node + " is leader in term " + term + " but lacks committed entry " + missing,
           node + " holds entries " + view.firstIndex(node) + " to " + view.lastIndex(node));
     }
   }

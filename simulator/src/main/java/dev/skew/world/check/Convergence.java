@@ -67,15 +67,13 @@ final class Convergence implements Checker {
     }
     if (healedNanos == NEVER || disturbed) {
       findings.undecided(
-          apart.size()
-              + " keys differed between replicas at the end, "
-              + (disturbed
-                  ? "with a fault still in force"
-                  : "and no fault was said to have ended"));
+          keys(apart.size())
+              + " differed between replicas at the end, "
+              + (disturbed ? "with a fault still active" : "and no fault had been cleared"));
     } else if (atNanos - healedNanos <= options.convergenceBoundNanos()) {
       findings.undecided(
-          apart.size()
-              + " keys still differed at the end, soon after "
+          keys(apart.size())
+              + " still differed at the end, within the grace period after "
               + Stories.time(healedNanos));
     } else if (findings.violationCount() == 0) {
       violation(atNanos, apart, store);
@@ -95,7 +93,7 @@ final class Convergence implements Checker {
         atNanos,
         apart.size()
             + (apart.size() == 1 ? " key differs" : " keys differ")
-            + " between replicas though faults ended at "
+            + " between replicas although the last fault ended at "
             + Stories.time(healedNanos),
         evidence.toString());
   }
@@ -121,5 +119,9 @@ final class Convergence implements Checker {
       }
     }
     return false;
+  }
+
+  private static String keys(int count) {
+    return count + (count == 1 ? " key" : " keys");
   }
 }

@@ -112,9 +112,9 @@ final class Linearizability implements Checker {
       findings.undecided(
           "more than "
               + options.linearizabilityBudget()
-              + " possible orders of the operations on "
+              + " possible orderings of the operations on "
               + key.key
-              + ": undecided from there on");
+              + "; later operations were not checked");
     }
   }
 
@@ -122,14 +122,16 @@ final class Linearizability implements Checker {
     Operation operation = part.call.invocation.operation();
     String what =
         operation.isWrite()
-            ? "the answer \"" + completion.outcome().label() + "\" to a write"
-            : "a read of " + Stories.found(completion.values());
+            ? "the response \"" + completion.outcome().label() + "\" to a write"
+            : "a read returning " + Stories.found(completion.values());
     String evidence =
         findings.wantsEvidence()
             ? Counterexample.of(part.key, part.call, options.linearizabilityBudget())
             : "";
     findings.violation(
-        completion.atNanos(), "no order explains " + what + " on " + part.key.key, evidence);
+        completion.atNanos(),
+        "no linearization explains " + what + " on " + part.key.key,
+        evidence);
   }
 
   @Override

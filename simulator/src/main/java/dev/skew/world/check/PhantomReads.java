@@ -35,7 +35,7 @@ final class PhantomReads implements Checker {
     if (completion.outcome() == Outcome.OK && invocation.operation() instanceof Operation.Get get) {
       WriteLog.OfKey writes = log.of(get.key());
       if (writes.merges) {
-        phantoms.undecided("sums and sets are not judged, as of " + get.key());
+        phantoms.undecided("counters and sets are not checked, such as " + get.key());
         return;
       }
       phantoms.checked();
@@ -58,19 +58,23 @@ final class PhantomReads implements Checker {
     if (log.isRefused(writes, value)) {
       phantoms.violation(
           completion.atNanos(),
-          "a read of " + writes.key + " returned " + value + ", whose write had been refused",
+          "a read of " + writes.key + " returned " + value + " from a rejected write",
           (write == null ? "" : write + " -> failed\n") + Stories.line(read, completion));
     } else if (log.settledNanos(writes, value) == WriteLog.UNHEARD_OF) {
       if (log.mayHaveForgotten()) {
         phantoms.beyondRetention(
             1,
-            value + ", read from " + writes.key + ", may have been written long ago",
+            value + ", read from " + writes.key + ", may predate the retained history",
             "writeDigests");
         return;
       }
       phantoms.violation(
           completion.atNanos(),
-          "a read of " + writes.key + " returned " + value + ", which nobody ever wrote there",
+          "a read of "
+              + writes.key
+              + " returned "
+              + value
+              + ", which was never written to that key",
           Stories.line(read, completion));
     }
   }
@@ -80,7 +84,7 @@ final class PhantomReads implements Checker {
       if (write.seen) {
         phantoms.violation(
             atNanos,
-            "a write of " + write.ofKey.key + " was refused after its value had been read",
+            "a write to " + write.ofKey.key + " was rejected after its value had been read",
             write + " -> failed at " + Stories.time(atNanos));
       }
     }
@@ -93,7 +97,7 @@ final class PhantomReads implements Checker {
       if (!met.add(value)) {
         duplicates.violation(
             completion.atNanos(),
-            "a read returned one write twice: " + value,
+            "a read returned the same write twice: " + value,
             Stories.line(read, completion));
         return;
       }

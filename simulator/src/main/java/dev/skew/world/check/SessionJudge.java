@@ -93,7 +93,8 @@ final class SessionJudge implements Checker {
       if (reading != null && completion.outcome() == Outcome.OK) {
         WriteLog.OfKey writes = log.of(get.key());
         if (writes.merges) {
-          promises.readYourWrites.undecided("sums and sets are not judged, as of " + get.key());
+          promises.readYourWrites.undecided(
+              "counters and sets are not checked, such as " + get.key());
           return;
         }
         Read read = new Read(invocation, completion, writes);
@@ -143,8 +144,8 @@ final class SessionJudge implements Checker {
       if (standing != null && standing.isOfSameSessionAs(own)) {
         promises.monotonicWrites.violation(
             atNanos,
-            "an earlier write of a session stands at the end in the place of a later one",
-            standing + "\n" + own + "\nat the end " + own.ofKey.key + " holds " + value);
+            "a session's earlier write replaced its later write in the final state",
+            standing + "\n" + own + "\nfinal value of " + own.ofKey.key + ": " + value);
         return;
       }
     }
@@ -166,8 +167,7 @@ final class SessionJudge implements Checker {
       }
     }
     if (before.own != null && isOlder(read, before.own)) {
-      read.violates(
-          promises.readYourWrites, "a session did not read what it had written", before.own);
+      read.violates(promises.readYourWrites, "a session did not read its own write", before.own);
     }
     if (before.seen != null && isOlder(read, before.seen)) {
       read.violates(
@@ -180,7 +180,7 @@ final class SessionJudge implements Checker {
     }
     KnownWrite cause = before.cause;
     if (cause != null && cause != before.own && cause != before.seen && isOlder(read, cause)) {
-      read.violates(promises.causality, "a session saw an effect and then not its cause", cause);
+      read.violates(promises.causality, "a session observed an effect but not its cause", cause);
     }
   }
 
@@ -199,7 +199,7 @@ final class SessionJudge implements Checker {
       KnownWrite returned = read.writes.find(value);
       if (returned != null && returned.isOfSameSessionAs(seen)) {
         read.violates(
-            promises.monotonicWrites, "the earlier of two writes of a session came later", seen);
+            promises.monotonicWrites, "two writes of a session were observed out of order", seen);
         return;
       }
     }
@@ -214,7 +214,7 @@ final class SessionJudge implements Checker {
     if (replacement != null) {
       promises.monotonicReads.violation(
           read.completion.atNanos(),
-          "a session went back to " + value + " after it had seen " + replacement + " instead",
+          "a session read " + value + " again after seeing it replaced by " + replacement,
           Stories.line(read.invocation, read.completion));
     }
   }
@@ -274,7 +274,7 @@ final class SessionJudge implements Checker {
     void violates(Findings promise, String detail, KnownWrite missed) {
       promise.violation(
           completion.atNanos(),
-          detail + ", " + writes.key,
+          detail + " (key " + writes.key + ")",
           missed + "\n" + Stories.line(invocation, completion));
     }
   }

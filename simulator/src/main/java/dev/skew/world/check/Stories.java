@@ -48,7 +48,7 @@ final class Stories {
 
   private static String result(Operation operation, @Nullable Completion answer) {
     if (answer == null) {
-      return "under way";
+      return "in flight";
     }
     if (answer.outcome() == Outcome.OK && !operation.isWrite()) {
       return found(answer.values());

@@ -17,7 +17,7 @@ public record ClockProfile(long offsetNanos, long driftPpb, Walk walk) {
   public ClockProfile {
     if (Math.abs(driftPpb) > MAX_RATE_PPB) {
       throw new IllegalArgumentException(
-          "drift must lie within 500000 ppm, got " + driftPpb / 1000 + " ppm");
+          "drift must be within 500000 ppm, got " + driftPpb / 1000 + " ppm");
     }
   }
 
@@ -50,7 +50,7 @@ public record ClockProfile(long offsetNanos, long driftPpb, Walk walk) {
       }
       if (boundPpb > MAX_RATE_PPB) {
         throw new IllegalArgumentException(
-            "a walk's bound must lie within 500000 ppm, got " + boundPpb / 1000 + " ppm");
+            "a walk's bound must be within 500000 ppm, got " + boundPpb / 1000 + " ppm");
       }
     }
   }

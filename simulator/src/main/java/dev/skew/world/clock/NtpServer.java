@@ -11,7 +11,7 @@ public record NtpServer(String name, String referenceId, int stratum) {
 
   public NtpServer {
     if (stratum < 1 || stratum > 15) {
-      throw new IllegalArgumentException("stratum must lie in 1 to 15, got " + stratum);
+      throw new IllegalArgumentException("stratum must be from 1 to 15, got " + stratum);
     }
   }
 }

@@ -21,7 +21,7 @@ public record NtpSettings(
   public NtpSettings {
     servers = List.copyOf(servers);
     if (servers.isEmpty()) {
-      throw new IllegalArgumentException("a time daemon needs at least one server");
+      throw new IllegalArgumentException("an NTP daemon requires at least one server");
     }
     if (minPoll < 3 || maxPoll > 17 || minPoll > maxPoll) {
       throw new IllegalArgumentException(

@@ -27,7 +27,7 @@ public final class TrueTime {
   public TrueTime(NodeClock clock, long errorNanos, long driftBoundPpb) {
     if (errorNanos < 0 || driftBoundPpb < 0 || driftBoundPpb >= PPB) {
       throw new IllegalArgumentException(
-          "error must not be negative and drift must lie in [0, 10^9) ppb, got %d ns and %d ppb"
+          "error must not be negative and drift must be in [0, 10^9) ppb, got %d ns and %d ppb"
               .formatted(errorNanos, driftBoundPpb));
     }
     this.clock = clock;

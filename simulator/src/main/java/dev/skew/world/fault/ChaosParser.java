@@ -54,7 +54,7 @@ final class ChaosParser {
   private @Nullable Verb<?> verb(Word chaos) {
     List<String> groups = Verbs.ALL.stream().map(ChaosParser::firstWord).distinct().toList();
     if (!words.hasNext()) {
-      mistake(chaos, "chaos needs a command: " + String.join(", ", groups));
+      mistake(chaos, "chaos requires a command; expected one of " + String.join(", ", groups));
       return null;
     }
     Word first = words.next();
@@ -62,7 +62,8 @@ final class ChaosParser {
     candidates.removeIf(verb -> !firstWord(verb).equals(first.text()));
     if (candidates.isEmpty()) {
       mistake(
-          first, "there is no command chaos " + first.text() + Nearest.hint(first.text(), groups));
+          first,
+          "unknown command \"chaos " + first.text() + "\"" + Nearest.hint(first.text(), groups));
       return null;
     }
     return candidates.get(0).group().isEmpty() ? candidates.get(0) : verb(first, candidates);
@@ -71,7 +72,9 @@ final class ChaosParser {
   private @Nullable Verb<?> verb(Word group, List<Verb<?>> candidates) {
     List<String> names = candidates.stream().map(Verb::name).toList();
     if (!words.hasNext() || words.peek().text().startsWith("--")) {
-      mistake(group, "chaos " + group.text() + " needs one of " + listed(names) + " after it");
+      mistake(
+          group,
+          "chaos " + group.text() + " requires a subcommand; expected one of " + listed(names));
       return null;
     }
     Word name = words.next();
@@ -81,7 +84,7 @@ final class ChaosParser {
       }
     }
     String call = group.text() + " " + name.text();
-    mistake(name, "there is no command chaos " + call + Nearest.hint(name.text(), names));
+    mistake(name, "unknown command \"chaos " + call + "\"" + Nearest.hint(name.text(), names));
     return null;
   }
 
@@ -124,7 +127,7 @@ final class ChaosParser {
             .map(flags::get)
             .ifPresent(meant -> arguments.put(meant, Missing.VALUE));
       } else if (arguments.has(flag)) {
-        mistake(word, name + " is given twice");
+        mistake(word, name + " is specified more than once");
         skipValue(flag, equals);
       } else {
         value(flag, word, equals).ifPresent(value -> arguments.put(flag, value));
@@ -135,14 +138,14 @@ final class ChaosParser {
 
   private void unknown(Verb<?> verb, Word word, String name, Map<String, Flag<?>> flags) {
     if (!name.startsWith("--")) {
-      mistake(word, verb.call() + " takes flags only, " + name + " is none");
+      mistake(word, "unexpected argument \"" + name + "\"; " + verb.call() + " accepts only flags");
       return;
     }
     String hint =
         name.equals("--duration")
-            ? ": it is done at once"
+            ? ": it is a one-time action"
             : Nearest.hint(name, List.copyOf(flags.keySet()));
-    mistake(word, verb.call() + " takes no " + name + hint);
+    mistake(word, verb.call() + " does not accept " + name + hint);
     // What follows is taken for its value, so that one mistake is reported once.
     if (name.length() == word.text().length()
         && words.hasNext()
@@ -160,12 +163,12 @@ final class ChaosParser {
   private Optional<Object> value(Flag<?> flag, Word word, int equals) {
     if (flag.isSwitch()) {
       if (equals >= 0) {
-        mistake(word, "--" + flag.name() + " takes no value");
+        mistake(word, "--" + flag.name() + " does not take a value");
       }
       return Optional.of(true);
     }
     if (equals < 0 && (!words.hasNext() || words.peek().text().startsWith("--"))) {
-      mistake(word, "--" + flag.name() + " needs a value: " + flag.value());
+      mistake(word, "--" + flag.name() + " requires a value: " + flag.value());
       return Optional.of(Missing.VALUE);
     }
     Word source = equals < 0 ? words.next() : word;
@@ -189,24 +192,24 @@ final class ChaosParser {
       if (flag.fallback() == null && !arguments.has(flag)) {
         mistake(
             chaos,
-            verb.call() + " needs --" + flag.name() + " " + flag.value() + ": " + flag.help());
+            verb.call() + " requires --" + flag.name() + " " + flag.value() + ": " + flag.help());
       }
     }
     boolean named = names(verb, arguments);
     if (verb.nodes() == Nodes.NEEDED && !named && given.nodes() == null) {
-      mistake(chaos, verb.call() + " needs --" + usage(verb.who()));
+      mistake(chaos, verb.call() + " requires --" + usage(verb.who()));
     }
     if (verb.nodes() == Nodes.NONE && given.nodes() != null) {
-      mistake(chaos, verb.call() + " is about no nodes, yet some are given beside the line");
+      mistake(chaos, verb.call() + " does not apply to nodes; remove the \"nodes\" field");
     }
     if (verb.nodes() != Nodes.NONE && named && given.nodes() != null) {
-      mistake(chaos, "the nodes are given twice, by the line and beside it");
+      mistake(chaos, "nodes are set by both the command and the \"nodes\" field; remove one");
     }
     if (verb.lasts() && arguments.has(Verbs.DURATION) && given.lasting() != null) {
-      mistake(chaos, "the duration is given twice, by --duration and beside the line");
+      mistake(chaos, "the duration is set by both --duration and the \"for\" field; remove one");
     }
     if (!verb.lasts() && given.lasting() != null) {
-      mistake(chaos, verb.call() + " is done at once and takes no duration");
+      mistake(chaos, verb.call() + " is a one-time action and does not take a duration");
     }
   }
 

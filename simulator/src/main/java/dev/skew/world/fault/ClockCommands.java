@@ -20,7 +20,7 @@ final class ClockCommands {
 
   /** {@code date -s '+30 seconds'}, as GNU date reads relative items. */
   static List<Fault> date(Words words) {
-    String form = "only setting relative to now is understood, as date -s '+30 seconds'";
+    String form = "expected a relative time such as date -s '+30 seconds'";
     if (!words.skip("-s") && !words.skip("--set") && !isJoined(words)) {
       throw new IllegalArgumentException(form);
     }
@@ -63,21 +63,23 @@ final class ClockCommands {
       // Where it asks from (-u) and how much it says (-v) make no difference here.
       if (word.startsWith("-") && !List.of("-b", "-u", "-v").contains(word)) {
         throw new IllegalArgumentException(
-            "knows -b, -u and -v, got " + word + "; as ntpdate -b pool.ntp.org");
+            "unsupported option \""
+                + word
+                + "\"; expected -b, -u or -v, as in ntpdate -b pool.ntp.org");
       }
       steps |= word.equals("-b");
       named |= !word.startsWith("-");
     }
     if (!steps || !named) {
       throw new IllegalArgumentException(
-          "needs -b and a server, as ntpdate -b pool.ntp.org: the clock is stepped to its time");
+          "requires -b (step the clock) and a server, as in ntpdate -b pool.ntp.org");
     }
     return List.of(new TimeFault.Ntp(NtpState.SYNC, Duration.ZERO));
   }
 
   /** {@code systemctl stop|start|restart ntp}. */
   static List<Fault> systemctl(Words words) {
-    String form = "knows stop, start and restart of ntp or chronyd, as systemctl restart ntp";
+    String form = "expected stop, start or restart of ntp or chronyd, as in systemctl restart ntp";
     if (!words.hasNext()) {
       throw new IllegalArgumentException(form);
     }

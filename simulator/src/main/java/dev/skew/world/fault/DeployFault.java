@@ -16,7 +16,7 @@ public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, bo
 
   public static final Duration DEFAULT_PACE = Duration.ofSeconds(10);
 
-  static final String RATIO_WITHOUT_MIX = "ratio goes with --version mixed only";
+  static final String RATIO_WITHOUT_MIX = "ratio requires --version mixed";
 
   /** Which version the nodes are to run. */
   public sealed interface Aim {}
@@ -59,7 +59,8 @@ public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, bo
     Ranges.ratio("canary", canary);
     Ranges.notNegative("pace", pace);
     if (aim == Whole.MIXED && (canary > 0 || !pace.equals(DEFAULT_PACE))) {
-      throw new IllegalArgumentException("a mixed deploy is done at once: no canary, no pace");
+      throw new IllegalArgumentException(
+          "a mixed deploy is a single step and does not accept --canary or --pace");
     }
     if (aim != Whole.MIXED && !ratio.equals(Ratio.EVEN)) {
       throw new IllegalArgumentException(RATIO_WITHOUT_MIX);

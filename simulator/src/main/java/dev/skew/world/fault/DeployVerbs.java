@@ -23,7 +23,7 @@ final class DeployVerbs {
           DeployVerbs::aim,
           DeployVerbs::write,
           Whole.ROLLBACK,
-          "what they are to run, as v2.2.0; mixed: some get the release after the newest");
+          "version to deploy, such as v2.2.0; mixed upgrades some nodes to the next" + " release");
   private static final Flag<Ratio> MIX =
       new Flag<>(
           "ratio",
@@ -31,15 +31,17 @@ final class DeployVerbs {
           DeployVerbs::ratio,
           Ratio::toString,
           Ratio.EVEN,
-          "of nodes that keep their version to those that do not, if mixed");
+          "ratio of unchanged to upgraded nodes, with --version mixed");
   private static final Flag<Boolean> ROLLBACK =
-      Flag.toggle("rollback", "to the version that each had before");
+      Flag.toggle("rollback", "return each node to its previous version");
   private static final Flag<Double> CANARY =
-      Flag.probability("canary", 0.0, "of the nodes that goes first, together");
+      Flag.probability("canary", 0.0, "fraction of nodes to upgrade together in the first step");
   private static final Flag<Duration> PACE =
       Flag.duration(
-          "pace", DeployFault.DEFAULT_PACE, "for which all are up before the next is restarted");
-  private static final Flag<Boolean> FORCE = Flag.toggle("force", "although nodes are down");
+          "pace",
+          DeployFault.DEFAULT_PACE,
+          "time that all nodes must be up before the next restart");
+  private static final Flag<Boolean> FORCE = Flag.toggle("force", "deploy even if nodes are down");
 
   static final List<Verb<?>> ALL =
       List.of(
@@ -52,13 +54,13 @@ final class DeployVerbs {
               .with(CANARY, DeployFault::canary)
               .with(PACE, DeployFault::pace)
               .with(FORCE, DeployFault::force)
-              .make("restart stores with another version, one by one", DeployVerbs::deploy));
+              .make("roll out a version to store nodes, one at a time", DeployVerbs::deploy));
 
   private DeployVerbs() {}
 
   private static DeployFault deploy(Arguments args) {
     if (args.has(VERSION) == args.has(ROLLBACK)) {
-      throw new IllegalArgumentException("give one of --version VERSION and --rollback");
+      throw new IllegalArgumentException("specify exactly one of --version VERSION and --rollback");
     }
     if (args.has(MIX) && args.get(VERSION) != Whole.MIXED) { // the fallback, if it is given, too
       throw new IllegalArgumentException(DeployFault.RATIO_WITHOUT_MIX);
@@ -74,7 +76,8 @@ final class DeployVerbs {
     try {
       return new To(Version.parse(text));
     } catch (IllegalArgumentException wrong) {
-      throw new IllegalArgumentException(wrong.getMessage() + "; or mixed", wrong);
+      throw new IllegalArgumentException(
+          wrong.getMessage() + "; \"mixed\" is also accepted", wrong);
     }
   }
 

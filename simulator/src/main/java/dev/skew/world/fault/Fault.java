@@ -67,7 +67,7 @@ public sealed interface Fault
 
     public Workload {
       if (!(factor >= 0 && factor <= 1000)) {
-        throw new IllegalArgumentException("factor must lie in [0, 1000], got " + factor);
+        throw new IllegalArgumentException("factor must be in [0, 1000], got " + factor);
       }
     }
 

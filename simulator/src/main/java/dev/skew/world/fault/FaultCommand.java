@@ -16,7 +16,7 @@ public record FaultCommand(
 
   public FaultCommand {
     if (lasting != null && isDoneAtOnce(fault)) {
-      throw new IllegalArgumentException("it is done at once and takes no duration");
+      throw new IllegalArgumentException("a one-time action does not take a duration");
     }
     if (lasting != null && (lasting.isNegative() || lasting.isZero())) {
       throw new IllegalArgumentException(

@@ -12,7 +12,7 @@ public record FaultScript(List<Step> steps) {
   public FaultScript {
     steps = List.copyOf(steps);
     if (steps.isEmpty()) {
-      throw new IllegalArgumentException("a line must hold at least one command");
+      throw new IllegalArgumentException("a line must contain at least one command");
     }
   }
 

@@ -53,7 +53,7 @@ public final class Feasibility {
       }
       if (step.command().fault() instanceof Mitigation.StoreTimeout
           && namesOf(StoreTargets.ROLE, members).isEmpty()) {
-        refusals.add("there is no store, the topology has no nodes of role " + StoreTargets.ROLE);
+        refusals.add("no quorum store: the topology has no nodes of role " + StoreTargets.ROLE);
       }
     }
     return refusals;
@@ -69,7 +69,7 @@ public final class Feasibility {
   private static Optional<String> refusalOfSource(String name, List<String> servers) {
     return servers.isEmpty() || servers.contains(name)
         ? Optional.empty()
-        : Optional.of("there is no MySQL server " + name + Nearest.hint(name, servers));
+        : Optional.of("unknown MySQL server \"" + name + "\"" + Nearest.hint(name, servers));
   }
 
   /** Which releases commands want that there are not; empty when there are all. */

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class FirewallCommand {
 
   private static final String FORM =
-      "understood is iptables -A INPUT|OUTPUT [-s|-d NODES] [-m statistic --mode random"
-          + " --probability P] -j DROP, and iptables -F";
+      "usage: iptables -A INPUT|OUTPUT [-s|-d NODES] [-m statistic --mode"
+          + " random --probability P] -j DROP, or iptables -F";
 
   private final Words words;
   private @Nullable Direction direction;
@@ -46,13 +46,14 @@ final class FirewallCommand {
         expect(option, "DROP");
         drops = true;
       }
-      default -> throw new IllegalArgumentException("unknown " + option.text() + "; " + FORM);
+      default ->
+          throw new IllegalArgumentException("unknown option \"" + option.text() + "\"; " + FORM);
     }
   }
 
   private String value(Word option) {
     if (!words.hasNext()) {
-      throw new IllegalArgumentException(option.text() + " needs a value; " + FORM);
+      throw new IllegalArgumentException(option.text() + " requires a value; " + FORM);
     }
     return words.next().text();
   }
@@ -69,7 +70,7 @@ final class FirewallCommand {
     return switch (name) {
       case "INPUT" -> Direction.INBOUND;
       case "OUTPUT" -> Direction.OUTBOUND;
-      default -> throw new IllegalArgumentException("unknown chain " + name + "; " + FORM);
+      default -> throw new IllegalArgumentException("unknown chain \"" + name + "\"; " + FORM);
     };
   }
 

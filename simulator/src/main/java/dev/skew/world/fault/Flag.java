@@ -45,7 +45,7 @@ record Flag<T>(
 
   /** A fraction, written as a share or as a bare number up to 1. */
   static Flag<Double> probability(String name, @Nullable Double fallback, String help) {
-    return new Flag<>(name, "SHARE", Flag::probability, Quantities::share, fallback, help);
+    return new Flag<>(name, "FRACTION", Flag::probability, Quantities::share, fallback, help);
   }
 
   static double probability(String text) {
@@ -55,7 +55,7 @@ record Flag<T>(
     double ratio = Double.parseDouble(text);
     if (ratio > 1) {
       throw new IllegalArgumentException(
-          "must lie in [0, 1] or be a share such as 10%, got " + text);
+          "must be in [0, 1] or a percentage such as 10%, got " + text);
     }
     return ratio;
   }
@@ -77,7 +77,7 @@ record Flag<T>(
 
   private static int count(String text) {
     if (!COUNT.matcher(text).matches()) {
-      throw new IllegalArgumentException("must be a whole number such as 5, got " + text);
+      throw new IllegalArgumentException("must be an integer such as 5, got " + text);
     }
     return Integer.parseInt(text);
   }

@@ -42,15 +42,16 @@ final class HelpText {
             .filter(verb -> verb.group().equals(wanted))
             .toList();
     if (!group.isEmpty()) {
-      return list("Usage: chaos " + wanted + " COMMAND --help shows one of", group);
+      return list("Usage: chaos " + wanted + " COMMAND [FLAGS]", group);
     }
     Set<String> calls = new LinkedHashSet<>();
     for (Verb<?> verb : Verbs.ALL) {
       calls.add(verb.group().isEmpty() ? verb.name() : verb.group());
       calls.add(verb.call().substring("chaos ".length()));
     }
-    return "There is no command chaos "
+    return "Unknown command \"chaos "
         + wanted
+        + "\""
         + Nearest.hint(wanted, calls)
         + "\n\n"
         + overview();
@@ -58,7 +59,7 @@ final class HelpText {
 
   static String reference() {
     StringBuilder text =
-        new StringBuilder("| command | what it does | flags |\n| --- | --- | --- |\n");
+        new StringBuilder("| Command | Description | Flags |\n| --- | --- | --- |\n");
     for (Verb<?> verb : Verbs.ALL) {
       text.append("| `").append(verb.call()).append("` | ").append(verb.summary()).append(" | ");
       for (Verb.Binding<?, ?> binding : verb.bindings()) {
@@ -67,7 +68,7 @@ final class HelpText {
       text.append(nodes(verb));
       text.append(verb.lasts() ? "`--duration DURATION` |\n" : "|\n");
     }
-    text.append("\nWhere it says *nodes*: `--nodes NODES --role NAME --region NAME` and");
+    text.append("\n*nodes* stands for `--nodes NODES --role NAME --region NAME` and");
     return text.append(" `--require minority|majority`.\n").toString();
   }
 
@@ -83,14 +84,14 @@ final class HelpText {
   }
 
   private static String overview() {
-    return list("Usage: chaos COMMAND, with --help for any of", List.copyOf(Verbs.ALL))
-        + "\nOn nodes, as a runbook types them: "
+    return list("Usage: chaos COMMAND [FLAGS]", List.copyOf(Verbs.ALL))
+        + "\nHost commands: "
         + String.join(", ", HostParser.COMMANDS.keySet())
-        + "; sleep and && join commands on the same nodes.\n";
+        + ". Use && and sleep to chain commands on the same nodes.\n";
   }
 
   private static String list(String title, List<Verb<?>> verbs) {
-    StringBuilder text = new StringBuilder(title).append(":\n\n");
+    StringBuilder text = new StringBuilder(title).append("\n\nCommands (add --help for flags):\n");
     for (Verb<?> verb : verbs) {
       text.append(row(verb.call(), verb.summary()));
     }
@@ -113,7 +114,7 @@ final class HelpText {
       return "";
     }
     String written = flag.write().apply(flag.fallback());
-    return written.isEmpty() ? "" : " (" + written + ")";
+    return written.isEmpty() ? "" : " (default: " + written + ")";
   }
 
   private static String row(String left, String right) {

@@ -52,7 +52,7 @@ final class HostParser {
       mistakes.add(
           new Mistake(
               name.offset(),
-              "there is no command " + name.text() + Nearest.hint(name.text(), known)));
+              "unknown command \"" + name.text() + "\"" + Nearest.hint(name.text(), known)));
       return List.of();
     }
     NodeSelector nodes = given.nodes();
@@ -60,7 +60,9 @@ final class HostParser {
       mistakes.add(
           new Mistake(
               name.offset(),
-              name.text() + " is typed on a node; say on which, beside the line, as nodes: 20%"));
+              name.text()
+                  + " is a host command; select its hosts with the \"nodes\" field, such as"
+                  + " nodes: 20%"));
     }
     try {
       NodeSelector on = nodes == null ? NodeSelector.ALL : nodes;

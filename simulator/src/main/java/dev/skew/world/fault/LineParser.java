@@ -30,15 +30,14 @@ final class LineParser {
       mistakes.add(
           new Mistake(
               0,
-              "a line may have %d characters, this one has %d"
-                  .formatted(MAX_LENGTH, line.length())));
+              "a line must be at most %d characters, got %d".formatted(MAX_LENGTH, line.length())));
       throw new FaultSyntaxException(mistakes);
     }
     for (List<Word> command : commands(Words.split(line, mistakes))) {
       parseCommand(Words.of(command));
     }
     if (mistakes.isEmpty() && steps.isEmpty()) {
-      mistakes.add(new Mistake(0, "there is no command; " + HelpText.EXAMPLE));
+      mistakes.add(new Mistake(0, "missing command; " + HelpText.EXAMPLE));
     }
     if (!mistakes.isEmpty()) {
       throw new FaultSyntaxException(mistakes);
@@ -52,7 +51,7 @@ final class LineParser {
     for (Word word : words) {
       if (word.is("&&")) {
         if (current.isEmpty()) {
-          mistakes.add(new Mistake(word.offset(), "&& joins two commands, one is missing"));
+          mistakes.add(new Mistake(word.offset(), "&& requires a command on each side"));
         }
         commands.add(current);
         current = new ArrayList<>();
@@ -68,7 +67,7 @@ final class LineParser {
   private void parseCommand(Words words) {
     words.skip("sudo");
     if (!words.hasNext()) {
-      mistakes.add(new Mistake(words.offset(), "sudo needs a command after it"));
+      mistakes.add(new Mistake(words.offset(), "sudo requires a command"));
       return;
     }
     Word name = words.next();
@@ -88,7 +87,8 @@ final class LineParser {
 
   private void sleep(Words words, Word name) {
     if (!words.hasNext()) {
-      mistakes.add(new Mistake(name.offset(), "sleep needs a time, as sleep 1 or sleep 500ms"));
+      mistakes.add(
+          new Mistake(name.offset(), "sleep requires a duration, such as sleep 1 or sleep 500ms"));
       return;
     }
     Word time = words.next();
@@ -104,7 +104,7 @@ final class LineParser {
       mistakes.add(new Mistake(time.offset(), "sleep " + wrong.getMessage()));
     }
     if (words.hasNext()) {
-      mistakes.add(new Mistake(words.offset(), "sleep takes one time and nothing after it"));
+      mistakes.add(new Mistake(words.offset(), "sleep takes exactly one argument"));
     }
   }
 

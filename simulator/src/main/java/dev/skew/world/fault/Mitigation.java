@@ -43,7 +43,7 @@ public sealed interface Mitigation extends Fault {
 
   private static void longer(double factor) {
     if (!(factor >= 1 && factor <= 1000)) {
-      throw new IllegalArgumentException("factor must lie in [1, 1000], got " + factor);
+      throw new IllegalArgumentException("factor must be in [1, 1000], got " + factor);
     }
   }
 

@@ -9,9 +9,9 @@ import java.util.List;
 /** The commands that keep clients served while something is broken. */
 final class MitigationVerbs {
 
-  private static final Flag<String> WORKLOAD = Flag.name("name", "which; all where absent");
+  private static final Flag<String> WORKLOAD = Flag.name("name", "workload name (default: all)");
   private static final Flag<Double> FACTOR =
-      Flag.number("factor", null, "by which they wait longer, from 1");
+      Flag.number("factor", null, "timeout multiplier, at least 1");
 
   static final List<Verb<?>> ALL =
       List.of(
@@ -20,19 +20,19 @@ final class MitigationVerbs {
               .with(WORKLOAD, ClientTimeout::workload)
               .with(FACTOR, ClientTimeout::factor)
               .make(
-                  "let clients wait longer",
+                  "increase client timeouts",
                   args -> new ClientTimeout(args.get(WORKLOAD), args.get(FACTOR))),
           Verb.of("store", "timeout", StoreTimeout.class)
               .withoutNodes()
               .with(FACTOR, StoreTimeout::factor)
               .make(
-                  "let coordinators wait longer for their replicas",
+                  "increase the time that coordinators wait for replicas",
                   args -> new StoreTimeout(args.get(FACTOR))),
           Verb.of("node", "cordon", Cordon.class)
-              .make("take nodes out of every balancer", args -> new Cordon()),
+              .make("remove nodes from all load balancers", args -> new Cordon()),
           Verb.of("node", "uncordon", Uncordon.class)
               .atOnce()
-              .make("put nodes back into the balancers", args -> new Uncordon()));
+              .make("return nodes to the load balancers", args -> new Uncordon()));
 
   private MitigationVerbs() {}
 }

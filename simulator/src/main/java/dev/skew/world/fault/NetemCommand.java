@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
 final class NetemCommand {
 
   private static final String FORM =
-      "understood is tc qdisc add dev eth0 root netem with any of delay TIME [JITTER"
-          + " [CORRELATION]] [distribution NAME], loss P, loss gemodel P R, duplicate P,"
-          + " corrupt P, reorder P [gap N], rate RATE; and tc qdisc del dev eth0 root";
+      "usage: tc qdisc add dev eth0 root netem with any of delay TIME [JITTER"
+          + " [CORRELATION]] [distribution NAME], loss P, loss gemodel P R, duplicate"
+          + " P, corrupt P, reorder P [gap N], rate RATE; or tc qdisc del dev eth0"
+          + " root";
 
   private static final Reach EGRESS = new Reach(Direction.OUTBOUND, NodeSelector.REST, false);
   private static final Pattern TIME =
@@ -46,7 +47,7 @@ final class NetemCommand {
     }
     String act = words.next().text();
     if (!words.skip("dev") || !words.hasNext()) {
-      throw new IllegalArgumentException("which device? " + FORM);
+      throw new IllegalArgumentException("missing device; " + FORM);
     }
     words.next(); // a node has one interface, whatever it is called
     boolean root = words.skip("root");
@@ -76,7 +77,13 @@ final class NetemCommand {
       case "rate" -> others.add(new NetworkFault.Bandwidth(rate(), EGRESS));
       default ->
           throw new IllegalArgumentException(
-              "netem knows no " + name + Nearest.hint(name, OPTIONS) + " here; " + FORM);
+              "unsupported netem option \""
+                  + name
+                  + "\""
+                  + Nearest.hint(name, OPTIONS)
+                  + " ("
+                  + FORM
+                  + ")");
     }
   }
 
@@ -112,7 +119,7 @@ final class NetemCommand {
     double p = share("gemodel P");
     double r = share("gemodel R");
     if (!(p > 0 && r > 0)) {
-      throw new IllegalArgumentException("gemodel needs P and R above 0%");
+      throw new IllegalArgumentException("gemodel requires P and R above 0%");
     }
     others.add(new NetworkFault.Loss(p / (p + r), 0, 1 / r, EGRESS));
   }
@@ -127,7 +134,7 @@ final class NetemCommand {
 
   private static int gap(String text) {
     if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw new IllegalArgumentException("gap must be a whole number such as 5, got " + text);
+      throw new IllegalArgumentException("gap must be an integer such as 5, got " + text);
     }
     return Integer.parseInt(text);
   }
@@ -146,7 +153,7 @@ final class NetemCommand {
     faults.addAll(others);
     if (reorders && !delays) {
       throw new IllegalArgumentException(
-          "netem reorders by sending some packets without delay: give delay too");
+          "reorder requires delay: netem reorders by sending some packets immediately");
     }
     if (faults.isEmpty()) {
       throw new IllegalArgumentException(FORM);
@@ -156,7 +163,7 @@ final class NetemCommand {
 
   private String word(String what) {
     if (!words.hasNext()) {
-      throw new IllegalArgumentException(what + " needs a value; " + FORM);
+      throw new IllegalArgumentException(what + " requires a value; " + FORM);
     }
     return words.next().text();
   }
@@ -175,7 +182,7 @@ final class NetemCommand {
     String text = word(what);
     Matcher matcher = TIME.matcher(text);
     if (!matcher.matches()) {
-      throw new IllegalArgumentException(what + " must be a time such as 100ms, got " + text);
+      throw new IllegalArgumentException(what + " must be a duration such as 100ms, got " + text);
     }
     String unit = matcher.group(2);
     String name = unit.isEmpty() || unit.startsWith("u") ? "us" : unit.startsWith("m") ? "ms" : "s";
@@ -186,7 +193,7 @@ final class NetemCommand {
     String text = word("rate").toLowerCase(Locale.ROOT);
     Matcher matcher = RATE.matcher(text);
     if (!matcher.matches()) {
-      throw new IllegalArgumentException("rate must be such as 1mbit, got " + text);
+      throw new IllegalArgumentException("rate must be a bandwidth such as 1mbit, got " + text);
     }
     String prefix = matcher.group(2);
     String unit = prefix.equals("k") ? "kbit" : prefix.toUpperCase(Locale.ROOT) + "bit";

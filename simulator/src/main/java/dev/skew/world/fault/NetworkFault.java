@@ -97,10 +97,10 @@ public sealed interface NetworkFault extends Fault {
       Ranges.ratio("probability", probability);
       Ranges.correlation(correlation);
       if (correlation > 0 && burst > 1) {
-        throw new IllegalArgumentException("correlation and burst are two models: give one");
+        throw new IllegalArgumentException("correlation and burst are mutually exclusive");
       }
       if (!(burst >= 1 && burst <= 10_000)) {
-        throw new IllegalArgumentException("burst must lie in [1, 10000], got " + burst);
+        throw new IllegalArgumentException("burst must be in [1, 10000], got " + burst);
       }
     }
 

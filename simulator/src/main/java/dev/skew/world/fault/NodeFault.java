@@ -112,7 +112,7 @@ public sealed interface NodeFault extends Fault {
 
     public Slow {
       if (!(factor >= 1 && factor <= 100_000)) {
-        throw new IllegalArgumentException("factor must lie in [1, 100000], got " + factor);
+        throw new IllegalArgumentException("factor must be in [1, 100000], got " + factor);
       }
     }
 
@@ -132,7 +132,7 @@ public sealed interface NodeFault extends Fault {
     public Disk {
       Ranges.notNegative("latency", latency);
       if (trouble != DiskTrouble.SLOW && !latency.isZero()) {
-        throw new IllegalArgumentException("latency goes with a slow disk only");
+        throw new IllegalArgumentException("latency requires --fault slow");
       }
     }
 
@@ -154,15 +154,15 @@ public sealed interface NodeFault extends Fault {
     public Lie {
       if (!(probability > 0 && probability <= 1)) {
         throw new IllegalArgumentException(
-            "probability must lie in (0, 1], got " + Quantities.number(probability));
+            "probability must be in (0, 1], got " + Quantities.number(probability));
       }
       if (what.isEmpty()) {
-        throw new IllegalArgumentException("a liar must have a way to lie");
+        throw new IllegalArgumentException("at least one Byzantine behavior is required");
       }
       if (what.contains(Untruth.VOTE) && what.size() > 1) {
         throw new IllegalArgumentException(
-            "members of the consensus group lie about votes, and stores about everything else; give"
-                + " two commands");
+            "votes applies to consensus members and the other behaviors to store"
+                + " nodes; use two commands");
       }
     }
 

@@ -132,11 +132,11 @@ public final class Quantities {
   public static double share(String text) {
     Matcher matcher = SHARE.matcher(text);
     if (!matcher.matches()) {
-      throw mustBe("a share such as 40%", text, "%");
+      throw mustBe("a percentage such as 40%", text, "%");
     }
     double ratio = new BigDecimal(matcher.group(1)).movePointLeft(2).doubleValue();
     if (ratio > 1) {
-      throw new IllegalArgumentException("must lie in [0%, 100%], got " + text);
+      throw new IllegalArgumentException("must be in [0%, 100%], got " + text);
     }
     return ratio;
   }
@@ -234,7 +234,7 @@ public final class Quantities {
     BigDecimal value = number.find() ? new BigDecimal(number.group()) : BigDecimal.ZERO;
     BigDecimal result = value.multiply(unit(units, text.substring(number.end())));
     if (result.compareTo(BigDecimal.valueOf(Long.MAX_VALUE / 4)) > 0) {
-      throw new IllegalArgumentException("is beyond all bounds, got " + quote(text));
+      throw new IllegalArgumentException("is out of range, got " + quote(text));
     }
     return result.setScale(0, RoundingMode.HALF_UP).longValueExact();
   }
@@ -255,7 +255,7 @@ public final class Quantities {
   private static IllegalArgumentException mustBe(String what, String text, String units) {
     boolean bare = LEADING_NUMBER.matcher(text).matches();
     return new IllegalArgumentException(
-        "must be " + what + ", got " + quote(text) + (bare ? " without a unit: " + units : ""));
+        "must be " + what + ", got " + quote(text) + (bare ? "; add a unit: " + units : ""));
   }
 
   private static String quote(String text) {

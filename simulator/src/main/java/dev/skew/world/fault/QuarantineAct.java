@@ -11,7 +11,7 @@ public record QuarantineAct(boolean isLift, boolean isForced) implements Fault {
 
   public QuarantineAct {
     if (isLift && isForced) {
-      throw new IllegalArgumentException("force goes with a quarantine, not with its end");
+      throw new IllegalArgumentException("force cannot be combined with --lift");
     }
   }
 

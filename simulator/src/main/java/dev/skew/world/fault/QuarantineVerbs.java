@@ -8,10 +8,15 @@ final class QuarantineVerbs {
 
   private static final Flag<NodeSelector> NODE =
       new Flag<>(
-          "node", "NODE", QuarantineVerbs::one, NodeSelector::toString, null, "which, as store-1");
-  private static final Flag<Boolean> LIFT = Flag.toggle("lift", "take it out of quarantine");
+          "node",
+          "NODE",
+          QuarantineVerbs::one,
+          NodeSelector::toString,
+          null,
+          "store node, such as store-1");
+  private static final Flag<Boolean> LIFT = Flag.toggle("lift", "release the node from quarantine");
   private static final Flag<Boolean> FORCE =
-      Flag.toggle("force", "even if keys are left without a quorum of replicas");
+      Flag.toggle("force", "proceed even if some keys lose their replica quorum");
 
   static final List<Verb<?>> ALL =
       List.of(
@@ -21,7 +26,7 @@ final class QuarantineVerbs {
               .with(LIFT, QuarantineAct::isLift)
               .with(FORCE, QuarantineAct::isForced)
               .make(
-                  "let a store be neither read from nor listened to, if a majority agrees",
+                  "quarantine a store node by majority vote, so that peers ignore it",
                   args -> new QuarantineAct(args.get(LIFT), args.get(FORCE))));
 
   private QuarantineVerbs() {}
@@ -32,6 +37,6 @@ final class QuarantineVerbs {
     if (plain && selector.amount() instanceof Named named && named.names().size() == 1) {
       return selector;
     }
-    throw new IllegalArgumentException("must be the name of one store, got " + text);
+    throw new IllegalArgumentException("must be the name of one store node, got " + text);
   }
 }

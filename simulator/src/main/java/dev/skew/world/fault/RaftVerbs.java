@@ -24,9 +24,12 @@ final class RaftVerbs {
           RaftVerbs::one,
           NodeSelector::toString,
           null,
-          "who shall lead: etcd-1, or follower (one of them)");
+          "new leader: a name such as etcd-1, or follower for any follower");
   private static final Flag<NodeSelector> CLAIMANTS =
-      Flag.nodes("nodes", NodeSelector.ALL, "which; all who believe that they lead where absent");
+      Flag.nodes(
+          "nodes",
+          NodeSelector.ALL,
+          "members to step down; all selects every member that reports itself as leader");
   private static final Flag<NodeSelector> MEMBER =
       new Flag<>(
           "node",
@@ -34,16 +37,16 @@ final class RaftVerbs {
           RaftVerbs::one,
           NodeSelector::toString,
           null,
-          "who: etcd-3, or follower (one of them)");
+          "member: a name such as etcd-3, or follower for any follower");
   private static final Flag<Duration> DOWN =
-      Flag.duration("down", Duration.ofSeconds(1), "from its end to its start");
+      Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
 
   private static final Flag<NodeSelector> PARTITION =
-      Flag.nodes("nodes", null, "the members that are to be the cluster");
+      Flag.nodes("nodes", null, "members of the partition to keep");
   private static final Flag<Boolean> FORCE =
-      Flag.toggle("force", "as a new cluster, without a quorum (etcd --force-new-cluster)");
+      Flag.toggle("force", "start a new cluster without a quorum (etcd --force-new-cluster)");
   private static final Flag<NodeSelector> JOINING =
-      Flag.nodes("nodes", null, "which members, as etcd-3,etcd-4");
+      Flag.nodes("nodes", null, "members to rejoin, such as etcd-3,etcd-4");
   private static final Flag<NodeSelector> WAL_OF =
       new Flag<>(
           "node",
@@ -51,50 +54,51 @@ final class RaftVerbs {
           RaftVerbs::named,
           NodeSelector::toString,
           null,
-          "whose WAL, as etcd-3; it may be down");
+          "member whose WAL to replay, such as etcd-3; it may be down");
 
   static final List<Verb<?>> ALL =
       List.of(
           Verb.of(GROUP, "move-leader", MoveLeader.class)
               .on(TO)
               .atOnce()
-              .make("hand the leadership over (etcdctl move-leader)", args -> new MoveLeader()),
+              .make("transfer leadership (etcdctl move-leader)", args -> new MoveLeader()),
           Verb.of(GROUP, "step-down", StepDown.class)
               .on(CLAIMANTS)
               .onAllNodes()
               .atOnce()
               .with(DOWN, StepDown::down)
               .make(
-                  "let leaders hand over, end and start again (kill -TERM)",
+                  "restart leaders gracefully, transferring leadership (kill -TERM)",
                   args -> new StepDown(args.get(DOWN))),
           Verb.of(GROUP, "promote", Promote.class)
               .on(PARTITION)
               .atOnce()
               .with(FORCE, Promote::force)
               .make(
-                  "let a partition be the cluster, and stop the members outside it",
+                  "keep one partition as the cluster and stop the other members",
                   args -> new Promote(args.get(FORCE))),
           Verb.of(GROUP, "rejoin", Rejoin.class)
               .on(JOINING)
               .atOnce()
               .make(
-                  "start members with the leader's data (member remove, member add)",
+                  "rejoin members with the leader's data (member remove, member add)",
                   args -> new Rejoin()),
           Verb.of(GROUP, "replay-wal", ReplayWal.class)
               .on(WAL_OF)
               .atOnce()
               .make(
-                  "ask again for writes of a member's WAL that the log contradicts",
+                  "replay writes from a member's WAL that conflict with the leader's log",
                   args -> new ReplayWal()),
           Verb.of(GROUP, "add-member", AddMember.class)
               .on(MEMBER)
               .atOnce()
-              .make("let a spare node join (etcdctl member add)", args -> new AddMember()),
+              .make(
+                  "add a spare node to the cluster (etcdctl member add)", args -> new AddMember()),
           Verb.of(GROUP, "remove-member", RemoveMember.class)
               .on(MEMBER)
               .atOnce()
               .make(
-                  "take a member out for good (etcdctl member remove)",
+                  "remove a member permanently (etcdctl member remove)",
                   args -> new RemoveMember()));
 
   private RaftVerbs() {}

@@ -17,14 +17,14 @@ final class Ranges {
   static void ratio(String name, double value) {
     if (!(value >= 0 && value <= 1)) {
       throw new IllegalArgumentException(
-          name + " must lie in [0%, 100%], got " + Quantities.share(value));
+          name + " must be in [0%, 100%], got " + Quantities.share(value));
     }
   }
 
   static void correlation(double value) {
     if (!(value >= 0 && value < 1)) {
       throw new IllegalArgumentException(
-          "correlation must lie in [0%, 100%), got " + Quantities.share(value));
+          "correlation must be in [0%, 100%), got " + Quantities.share(value));
     }
   }
 }

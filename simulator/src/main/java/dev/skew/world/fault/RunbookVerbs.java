@@ -13,16 +13,16 @@ final class RunbookVerbs {
 
   private static final Pattern KEY = Pattern.compile("[a-zA-Z0-9._:-]{1,128}");
 
-  private static final Flag<String> KEYSPACE = Flag.name("keyspace", "only keys of this keyspace");
+  private static final Flag<String> KEYSPACE =
+      Flag.name("keyspace", "merge only keys in this keyspace");
   private static final Flag<String> KEY_OF =
-      new Flag<>("key", "KEY", RunbookVerbs::key, text -> text, "", "only this key");
+      new Flag<>("key", "KEY", RunbookVerbs::key, text -> text, "", "merge only this key");
   private static final Flag<String> KEEP = keep();
 
   private static final Flag<Front> OF =
-      Flag.choice("of", Front.values(), Front::label, Front.ALL, "whose clients");
+      Flag.choice("of", Front.values(), Front::label, Front.ALL, "target system");
   private static final Flag<Scope> SCOPE =
-      Flag.choice(
-          "scope", Scope.values(), Scope::label, Scope.ALL, "all, or those that are not critical");
+      Flag.choice("scope", Scope.values(), Scope::label, Scope.ALL, "writes to reject");
 
   static final List<Verb<?>> ALL =
       List.of(
@@ -33,7 +33,7 @@ final class RunbookVerbs {
               .with(KEY_OF, Merge::key)
               .with(KEEP, Merge::keep)
               .make(
-                  "make one of versions that stand side by side",
+                  "resolve conflicts by merging siblings",
                   args -> new Merge(args.get(KEYSPACE), args.get(KEY_OF), args.get(KEEP))),
           Verb.of("writes", "freeze", FreezeWrites.class)
               .withoutNodes()
@@ -41,18 +41,19 @@ final class RunbookVerbs {
               .with(OF, FreezeWrites::of)
               .with(SCOPE, FreezeWrites::scope)
               .make(
-                  "turn clients' writes away at the front",
+                  "reject client writes before they reach a server",
                   args -> new FreezeWrites(args.get(OF), args.get(SCOPE))),
           Verb.of("writes", "resume", ResumeWrites.class)
               .withoutNodes()
               .atOnce()
               .with(OF, ResumeWrites::of)
-              .make("take clients' writes again", args -> new ResumeWrites(args.get(OF))));
+              .make("accept client writes again", args -> new ResumeWrites(args.get(OF))));
 
   private RunbookVerbs() {}
 
   private static Flag<String> keep() {
-    Flag<String> name = Flag.name("keep", "newest, union, longest, highest-writer, or a node's");
+    Flag<String> name =
+        Flag.name("keep", "value to keep: newest, union, longest, highest-writer, or a node name");
     return new Flag<>(name.name(), "WHICH", name.read(), name.write(), "newest", name.help());
   }
 

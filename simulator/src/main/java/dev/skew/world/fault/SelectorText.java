@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 final class SelectorText {
 
   static final String EXAMPLES =
-      "nodes such as 40%, 2, etcd-0,etcd-1, leader, role:store or 50%/region:eu-west";
+      "a node selector such as 40%, 2, etcd-0,etcd-1, leader, role:store or"
+          + " 50%/region:eu-west";
 
   private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9._-]{0,62}");
   private static final Pattern DIGITS = Pattern.compile("[0-9]{1,9}");

@@ -175,7 +175,7 @@ public sealed interface ServiceFault extends Fault {
 
     public Slow {
       if (!(factor >= 1 && factor <= 100_000)) {
-        throw new IllegalArgumentException("factor must lie in [1, 100000], got " + factor);
+        throw new IllegalArgumentException("factor must be in [1, 100000], got " + factor);
       }
     }
 
@@ -190,7 +190,7 @@ public sealed interface ServiceFault extends Fault {
 
     public Fail {
       if (!(share > 0 && share <= 1)) {
-        throw new IllegalArgumentException("share must lie in (0, 1], got " + share);
+        throw new IllegalArgumentException("share must be in (0, 1], got " + share);
       }
     }
 
@@ -206,7 +206,7 @@ public sealed interface ServiceFault extends Fault {
     public Overload {
       if (!(perSecond > 0 && perSecond <= 100_000)) {
         throw new IllegalArgumentException(
-            "rate must lie in (0, 100000] a second, got " + perSecond);
+            "rate must be in (0, 100000] per second, got " + perSecond);
       }
     }
 
@@ -230,7 +230,7 @@ public sealed interface ServiceFault extends Fault {
 
     public Retries {
       if (count < 0 || count > 100) {
-        throw new IllegalArgumentException("count must lie in [0, 100], got " + count);
+        throw new IllegalArgumentException("count must be in [0, 100], got " + count);
       }
     }
 
@@ -250,7 +250,7 @@ public sealed interface ServiceFault extends Fault {
     public Budget {
       if (!(share >= 0 && share <= 1) || !(minPerSecond >= 0 && minPerSecond <= 100_000)) {
         throw new IllegalArgumentException(
-            "share must lie in [0, 1] and the minimum in [0, 100000] a second, got "
+            "share must be in [0, 1] and min in [0, 100000] per second, got "
                 + share
                 + " and "
                 + minPerSecond);
@@ -274,8 +274,7 @@ public sealed interface ServiceFault extends Fault {
     public Timeout {
       if (to.isNegative() || (to.isZero() && !force)) {
         throw new IllegalArgumentException(
-            "to must be longer than 0s, with which callers would wait for ever; --force lets them,"
-                + " got "
+            "to must be positive (use --force with 0s to disable the timeout), got "
                 + Quantities.duration(to));
       }
     }
@@ -295,7 +294,7 @@ public sealed interface ServiceFault extends Fault {
 
     public Patience {
       if (!(factor >= 1 && factor <= 1000)) {
-        throw new IllegalArgumentException("factor must lie in [1, 1000], got " + factor);
+        throw new IllegalArgumentException("factor must be in [1, 1000], got " + factor);
       }
     }
 
@@ -316,7 +315,7 @@ public sealed interface ServiceFault extends Fault {
 
     public TimeoutBudget {
       if (!(margin >= 0 && margin <= 1)) {
-        throw new IllegalArgumentException("margin must lie in [0, 1], got " + margin);
+        throw new IllegalArgumentException("margin must be in [0, 1], got " + margin);
       }
     }
 
@@ -359,7 +358,7 @@ public sealed interface ServiceFault extends Fault {
 
     public Admit {
       if (!(share >= 0 && share <= 1)) {
-        throw new IllegalArgumentException("share must lie in [0, 1], got " + share);
+        throw new IllegalArgumentException("share must be in [0, 1], got " + share);
       }
     }
 

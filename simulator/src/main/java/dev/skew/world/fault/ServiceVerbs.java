@@ -31,8 +31,8 @@ final class ServiceVerbs {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
   private static final Pattern EDGE = Pattern.compile("[a-z][a-z0-9-]{0,62}:[a-z][a-z0-9-]{0,62}");
 
-  private static final Flag<String> SERVICE = service(null, "which");
-  private static final Flag<String> ANY_SERVICE = service("", "which; all where absent");
+  private static final Flag<String> SERVICE = service(null, "service name");
+  private static final Flag<String> ANY_SERVICE = service("", "service name (default: all)");
   private static final Flag<String> EDGE_OF =
       new Flag<>(
           "edge",
@@ -40,20 +40,20 @@ final class ServiceVerbs {
           ServiceVerbs::edge,
           text -> text,
           "",
-          "as svc-order:database; all where absent");
+          "call edge, such as svc-order:database (default: all)");
 
   private static final Flag<Double> FACTOR =
-      Flag.number("factor", null, "by which its work takes longer");
+      Flag.number("factor", null, "processing time multiplier");
   private static final Flag<Double> FAILED =
-      Flag.probability("share", 1.0, "of its requests that fail");
+      Flag.probability("share", 1.0, "fraction of requests that fail");
   private static final Flag<FailureKind> FAILS_AS =
       Flag.choice(
           "as",
           FailureKind.values(),
           FailureKind::label,
           FailureKind.ERROR,
-          "with an error, or with an answer of no use");
-  private static final Flag<Double> EXTRA = frequency("rate", null, "of requests on top");
+          "failure mode: an error or an unusable response");
+  private static final Flag<Double> EXTRA = frequency("rate", null, "additional request rate");
 
   private static final Flag<BreakerState> BREAKER_STATE =
       Flag.choice(
@@ -61,86 +61,85 @@ final class ServiceVerbs {
           BreakerState.values(),
           BreakerState::label,
           null,
-          "nothing passes, everything passes, or the breaker decides");
+          "force open (block calls), force closed (allow calls), or automatic");
   private static final Flag<Integer> RETRY_COUNT =
-      Flag.count("count", null, "after the first attempt; 0 for none");
+      Flag.count("count", null, "retries after the first attempt; 0 disables retries");
   private static final Flag<Double> RETRY_SHARE =
-      Flag.probability("share", 0.2, "of its requests that a caller may retry");
+      Flag.probability("share", 0.2, "fraction of requests that a caller may retry");
   private static final Flag<Double> RETRY_MINIMUM =
-      frequency("min", 0.0, "retries that each caller may send however few requests it has");
-  private static final Flag<Duration> TIMEOUT =
-      Flag.duration("to", null, "after which a caller gives an attempt up");
+      frequency("min", 0.0, "retry rate allowed per caller regardless of traffic");
+  private static final Flag<Duration> TIMEOUT = Flag.duration("to", null, "timeout per attempt");
   private static final Flag<Boolean> UNLIMITED =
-      Flag.toggle("force", "even if 0s lets callers wait for ever");
+      Flag.toggle("force", "allow --to 0s, which disables the timeout");
   private static final Flag<Double> PATIENCE =
-      Flag.number("factor", null, "by which they wait longer, from 1");
+      Flag.number("factor", null, "timeout multiplier, at least 1");
   private static final Flag<Double> MARGIN =
-      Flag.probability("margin", 0.5, "of the sum of the timeouts below, on top of it");
+      Flag.probability("margin", 0.5, "margin added to the sum of downstream timeouts");
   private static final Flag<Switch> SWITCH =
-      Flag.choice("state", Switch.values(), Switch::label, Switch.ON, "whether it is used");
+      Flag.choice("state", Switch.values(), Switch::label, Switch.ON, "enable or disable");
   private static final Flag<ShedPolicy> POLICY =
       Flag.choice(
           "by",
           ShedPolicy.values(),
           ShedPolicy::label,
           ShedPolicy.NON_CRITICAL,
-          "nothing, what comes to a long queue, what has waited long, or what is not critical");
+          "load shedding policy");
   private static final Flag<Integer> LIMIT =
-      Flag.count("limit", 10, "by queue-length, how many may wait");
+      Flag.count("limit", 10, "maximum queue length, with --by queue-length");
   private static final Flag<Double> ADMITTED =
-      Flag.probability("share", null, "of the users who are let in");
+      Flag.probability("share", null, "fraction of users to admit");
   private static final Flag<CacheMode> CACHE_MODE =
       Flag.choice(
           "mode",
           CacheMode.values(),
           CacheMode::label,
           CacheMode.STALE,
-          "not used, used while entries live, or used whatever their age");
+          "bypass the cache, serve entries within their TTL, or also serve stale ones");
   private static final Flag<OnError> ON_ERROR =
       Flag.choice(
           "on-error",
           OnError.values(),
           OnError::label,
           OnError.KEEP,
-          "what becomes of an entry when a read fails");
+          "action on a cache entry when a read fails");
 
   static final List<Verb<?>> ALL =
       List.of(
           verb("slow", Slow.class)
               .with(SERVICE, Slow::service)
               .with(FACTOR, Slow::factor)
-              .make("make a service slow", args -> new Slow(args.get(SERVICE), args.get(FACTOR))),
+              .make("slow down a service", args -> new Slow(args.get(SERVICE), args.get(FACTOR))),
           verb("fail", Fail.class)
               .with(SERVICE, Fail::service)
               .with(FAILED, Fail::share)
               .with(FAILS_AS, Fail::as)
               .make(
-                  "let requests of a service fail",
+                  "fail requests to a service",
                   args -> new Fail(args.get(SERVICE), args.get(FAILED), args.get(FAILS_AS))),
           verb("overload", Overload.class)
               .with(SERVICE, Overload::service)
               .with(EXTRA, Overload::perSecond)
               .make(
-                  "put load on a service from somewhere else",
+                  "add external load to a service",
                   args -> new Overload(args.get(SERVICE), args.get(EXTRA))),
           verb("breaker", Breaker.class)
               .with(BREAKER_STATE, Breaker::state)
               .with(EDGE_OF, Breaker::edge)
               .make(
-                  "open circuit breakers, close them, or let them decide",
+                  "set the state of circuit breakers",
                   args -> new Breaker(args.get(EDGE_OF), args.get(BREAKER_STATE))),
           verb("retries", Retries.class)
               .with(RETRY_COUNT, Retries::count)
               .with(EDGE_OF, Retries::edge)
               .make(
-                  "set how often callers retry",
+                  "set the number of retries",
                   args -> new Retries(args.get(EDGE_OF), args.get(RETRY_COUNT))),
           verb("budget", Budget.class)
               .with(RETRY_SHARE, Budget::share)
               .with(RETRY_MINIMUM, Budget::minPerSecond)
               .with(EDGE_OF, Budget::edge)
               .make(
-                  "let callers retry only a share of their requests",
+                  "set a retry budget",
                   args ->
                       new Budget(
                           args.get(EDGE_OF), args.get(RETRY_SHARE), args.get(RETRY_MINIMUM))),
@@ -149,49 +148,47 @@ final class ServiceVerbs {
               .with(EDGE_OF, Timeout::edge)
               .with(UNLIMITED, Timeout::force)
               .make(
-                  "set how long callers wait",
+                  "set call timeouts",
                   args -> new Timeout(args.get(EDGE_OF), args.get(TIMEOUT), args.get(UNLIMITED))),
           verb("patience", Patience.class)
               .with(PATIENCE, Patience::factor)
               .with(EDGE_OF, Patience::edge)
               .make(
-                  "let callers wait longer",
+                  "multiply call timeouts by a factor",
                   args -> new Patience(args.get(EDGE_OF), args.get(PATIENCE))),
           verb("timeout-budget", TimeoutBudget.class)
               .with(MARGIN, TimeoutBudget::margin)
               .with(EDGE_OF, TimeoutBudget::edge)
               .make(
-                  "let callers wait as long as all that is called below, and a margin",
+                  "set timeouts to the sum of downstream timeouts plus a margin",
                   args -> new TimeoutBudget(args.get(EDGE_OF), args.get(MARGIN))),
           verb("deadlines", Deadlines.class)
               .with(SWITCH, Deadlines::state)
               .make(
-                  "let calls tell how much time is left, so that nobody works for nobody",
+                  "propagate deadlines so that services drop expired requests",
                   args -> new Deadlines(args.get(SWITCH))),
           verb("shed", Shed.class)
               .with(POLICY, Shed::by)
               .with(LIMIT, Shed::limit)
               .with(ANY_SERVICE, Shed::service)
               .make(
-                  "let services turn load away",
+                  "configure load shedding",
                   args -> new Shed(args.get(ANY_SERVICE), args.get(POLICY), args.get(LIMIT))),
           verb("admit", Admit.class)
               .with(ADMITTED, Admit::share)
-              .make(
-                  "let only a share of the users in, always the same ones",
-                  args -> new Admit(args.get(ADMITTED))),
+              .make("admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED))),
           verb("cache", Cache.class)
               .with(CACHE_MODE, Cache::mode)
               .with(ON_ERROR, Cache::onError)
               .with(EDGE_OF, Cache::edge)
               .make(
-                  "read from caches, however old what they hold",
+                  "configure read caches, such as to serve stale entries",
                   args -> new Cache(args.get(EDGE_OF), args.get(CACHE_MODE), args.get(ON_ERROR))),
           verb("idempotency", Idempotency.class)
               .with(SWITCH, Idempotency::state)
               .with(ANY_SERVICE, Idempotency::service)
               .make(
-                  "let services do no write twice",
+                  "deduplicate retried writes",
                   args -> new Idempotency(args.get(ANY_SERVICE), args.get(SWITCH))));
 
   private ServiceVerbs() {}

@@ -80,7 +80,7 @@ public sealed interface TimeFault extends Fault {
     public Drift {
       if (!(StrictMath.abs(ppm) <= MAX_PPM)) {
         throw new IllegalArgumentException(
-            "rate must lie in [-500000ppm, +500000ppm], got " + Quantities.rate(ppm));
+            "rate must be in [-500000ppm, +500000ppm], got " + Quantities.rate(ppm));
       }
     }
 
@@ -121,7 +121,7 @@ public sealed interface TimeFault extends Fault {
 
     public Ntp {
       if (state != NtpState.WRONG && !error.isZero()) {
-        throw new IllegalArgumentException("error goes with a wrong server only");
+        throw new IllegalArgumentException("error requires --state wrong");
       }
     }
 

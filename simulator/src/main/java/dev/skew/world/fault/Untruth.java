@@ -46,9 +46,9 @@ public enum Untruth {
         Untruth::read,
         Untruth::write,
         ALL,
-        "other values, old values as new ones, hashes that are not those of the rows, several joined"
-            + " by commas, or all of these; or second votes in a term, of members of the consensus"
-            + " group");
+        "comma-separated behaviors. Store nodes: wrong values, stale values"
+            + " presented as new, wrong row hashes, or all three. Consensus members:"
+            + " double votes");
   }
 
   private static Set<Untruth> read(String text) {
@@ -63,7 +63,7 @@ public enum Untruth {
               .collect(Collectors.toList());
       if (found.isEmpty()) {
         throw new IllegalArgumentException(
-            "must be some of %s joined by commas, or %s, got %s"
+            "must be a comma-separated list of %s, or %s, got %s"
                 .formatted(labels(EnumSet.allOf(Untruth.class), ", "), EVERYTHING, text));
       }
       kinds.addAll(found);

@@ -33,19 +33,19 @@ final class Verbs {
       Flag.nodes(
           "nodes",
           null,
-          "which: 40%, 2, etcd-0,etcd-1, leader, follower, followers, minority, majority, all,"
-              + " role:store, region:eu-west");
-  static final Flag<String> ROLE = Flag.name("role", "only nodes of this role");
-  static final Flag<String> REGION = Flag.name("region", "only nodes of this region");
+          "target nodes: 40%, 2, etcd-0,etcd-1, leader, follower, followers,"
+              + " minority, majority, all, role:store, region:eu-west");
+  static final Flag<String> ROLE = Flag.name("role", "select only nodes of this role");
+  static final Flag<String> REGION = Flag.name("region", "select only nodes in this region");
   static final Flag<Require> REQUIRE =
       Flag.choice(
           "require",
           Require.values(),
           Require::label,
           Require.ANY,
-          "refuse a choice that is not one of every role it touches");
+          "require a minority or majority of each selected role");
   static final Flag<Duration> DURATION =
-      Flag.duration("duration", null, "how long; until it is cleared where absent");
+      Flag.duration("duration", null, "time until it is cleared (default: no limit)");
 
   private static final Flag<Direction> DIRECTION =
       Flag.choice(
@@ -53,31 +53,33 @@ final class Verbs {
           Direction.values(),
           Direction::label,
           Direction.BOTH,
-          "what the nodes send, what they are sent, or both");
+          "traffic to affect, as seen from the target nodes");
   private static final Flag<NodeSelector> PEERS =
-      Flag.nodes("peers", NodeSelector.REST, "who is at the other end");
-  private static final Flag<Boolean> CLIENTS = Flag.toggle("clients", "cut clients off too");
+      Flag.nodes("peers", NodeSelector.REST, "nodes at the other end of the affected links");
+  private static final Flag<Boolean> CLIENTS =
+      Flag.toggle("clients", "also partition the nodes from clients");
 
   private static final Flag<Duration> LATENCY =
-      Flag.duration("latency", null, "added to every packet");
+      Flag.duration("latency", null, "latency added to each packet");
   private static final Flag<Duration> JITTER =
-      Flag.duration("jitter", Duration.ZERO, "spread around the latency");
+      Flag.duration("jitter", Duration.ZERO, "variation around the latency");
   private static final Flag<Double> CORRELATION =
-      Flag.probability("correlation", 0.0, "of one packet's fate with the one before");
+      Flag.probability("correlation", 0.0, "correlation with the previous packet");
   private static final Flag<NetworkFault.Spread> SPREAD =
       Flag.choice(
           "distribution",
           NetworkFault.Spread.values(),
           NetworkFault.Spread::label,
           NetworkFault.Spread.UNIFORM,
-          "of the jitter");
+          "jitter distribution");
   private static final Flag<Double> PROBABILITY =
-      Flag.probability("probability", null, "of each packet, as 10% or 0.1");
+      Flag.probability("probability", null, "probability per packet, such as 10% or 0.1");
   private static final Flag<Double> BURST =
       Flag.number("burst", 1.0, "mean number of packets lost in a row");
   private static final Flag<Integer> GAP =
-      Flag.count("gap", 1, "every so many packets one may overtake");
-  private static final Flag<Long> RATE_LIMIT = Flag.bandwidth("rate", "bits a second");
+      Flag.count("gap", 1, "only every Nth packet may be reordered");
+  private static final Flag<Long> RATE_LIMIT =
+      Flag.bandwidth("rate", "bandwidth limit, such as 10Mbit");
 
   private static final Flag<NodeFault.CrashKind> CRASH_KIND =
       Flag.choice(
@@ -85,62 +87,63 @@ final class Verbs {
           NodeFault.CrashKind.values(),
           NodeFault.CrashKind::label,
           NodeFault.CrashKind.POWER,
-          "what is left on disk: all that was written, all that was synced, a torn last record");
+          "data left on disk: all writes, synced writes only, or a torn last record");
   private static final Flag<Duration> DOWN =
-      Flag.duration("down", Duration.ofSeconds(1), "how long it stays down");
+      Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
   private static final Flag<Double> SLOWNESS =
-      Flag.number("factor", null, "by which everything takes longer");
+      Flag.number("factor", null, "processing time multiplier");
   private static final Flag<NodeFault.DiskTrouble> TROUBLE =
       Flag.choice(
           "fault",
           NodeFault.DiskTrouble.values(),
           NodeFault.DiskTrouble::label,
           null,
-          "syncs take longer, writes wait, or writes are refused");
+          "failure mode: slow syncs, blocked writes or rejected writes");
   private static final Flag<Duration> SYNC_LATENCY =
-      Flag.duration("latency", Duration.ZERO, "added to every sync of a slow disk");
+      Flag.duration("latency", Duration.ZERO, "latency added to each sync, with --fault slow");
 
   /** Stores or members of the consensus group, one of them where nobody says how many. */
   static final Flag<NodeSelector> LIARS =
       Flag.nodes(
           "nodes",
           NodeSelector.of(new Count(1)),
-          "which stores, or for votes which members of the consensus group");
+          "target store nodes, or consensus members with --what votes");
 
   private static final Flag<Double> LIE_PROBABILITY =
-      Flag.probability("probability", null, "of each answer that can be a lie, as 10% or 0.1");
+      Flag.probability(
+          "probability", null, "probability per eligible response, such as 10% or 0.1");
   private static final Flag<Set<Untruth>> UNTRUTHS = Untruth.flag();
 
   private static final Flag<Double> DRIFT =
-      Flag.rate("rate", "how much faster, as +50ms/min or 200ppm");
+      Flag.rate("rate", "drift rate, such as +50ms/min or 200ppm");
   private static final Flag<Duration> STEP =
-      Flag.signedDuration("by", null, "how far, as +30s or -5m");
+      Flag.signedDuration("by", null, "step size, such as +30s or -5m");
   private static final Flag<TimeFault.LeapMode> LEAP_MODE =
       Flag.choice(
           "mode",
           TimeFault.LeapMode.values(),
           TimeFault.LeapMode::label,
           TimeFault.LeapMode.REPEAT,
-          "how the clock takes it");
+          "leap second handling");
   private static final Flag<TimeFault.NtpState> NTP_STATE =
       Flag.choice(
           "state",
           TimeFault.NtpState.values(),
           TimeFault.NtpState::label,
           null,
-          "stopped, running, stepped to the server's time now, or with a wrong server");
+          "stop the daemon, start it, step the clock now, or use a wrong time source");
   private static final Flag<Duration> NTP_ERROR =
-      Flag.signedDuration("error", Duration.ZERO, "of a wrong server's time");
+      Flag.signedDuration("error", Duration.ZERO, "offset of the time source, with --state wrong");
 
-  private static final Flag<String> WORKLOAD = Flag.name("name", "which; all where absent");
+  private static final Flag<String> WORKLOAD = Flag.name("name", "workload name (default: all)");
   private static final Flag<Double> LOAD =
-      Flag.number("factor", null, "of the rate that the scenario gives; 0 is silence");
+      Flag.number("factor", null, "multiplier of the scenario's request rate; 0 stops requests");
 
   private static final List<Verb<?>> COMMON =
       List.of(
           reach(Verb.of("network", "partition", Partition.class))
               .with(CLIENTS, fault -> fault.reach().clients())
-              .make("cut nodes off from the others", args -> new Partition(reach(args))),
+              .make("partition nodes from their peers", args -> new Partition(reach(args))),
           reach(
                   Verb.of("network", "delay", Delay.class)
                       .onAllNodes()
@@ -149,7 +152,7 @@ final class Verbs {
                       .with(CORRELATION, Delay::correlation)
                       .with(SPREAD, Delay::spread))
               .make(
-                  "make packets late",
+                  "add network latency",
                   args ->
                       new Delay(
                           args.get(LATENCY),
@@ -164,7 +167,7 @@ final class Verbs {
                       .with(CORRELATION, Loss::correlation)
                       .with(BURST, Loss::burst))
               .make(
-                  "lose packets",
+                  "drop packets",
                   args ->
                       new Loss(
                           args.get(PROBABILITY),
@@ -177,7 +180,7 @@ final class Verbs {
                       .with(PROBABILITY, Duplicate::probability)
                       .with(CORRELATION, Duplicate::correlation))
               .make(
-                  "deliver packets twice",
+                  "duplicate packets",
                   args -> new Duplicate(args.get(PROBABILITY), args.get(CORRELATION), reach(args))),
           reach(
                   Verb.of("network", "reorder", Reorder.class)
@@ -186,7 +189,7 @@ final class Verbs {
                       .with(CORRELATION, Reorder::correlation)
                       .with(GAP, Reorder::gap))
               .make(
-                  "let packets overtake others",
+                  "reorder packets",
                   args ->
                       new Reorder(
                           args.get(PROBABILITY),
@@ -199,34 +202,34 @@ final class Verbs {
                       .with(PROBABILITY, Corrupt::probability)
                       .with(CORRELATION, Corrupt::correlation))
               .make(
-                  "damage packets",
+                  "corrupt packets",
                   args -> new Corrupt(args.get(PROBABILITY), args.get(CORRELATION), reach(args))),
           reach(
                   Verb.of("network", "bandwidth", Bandwidth.class)
                       .onAllNodes()
                       .with(RATE_LIMIT, Bandwidth::bitsPerSecond))
-              .make("narrow links", args -> new Bandwidth(args.get(RATE_LIMIT), reach(args))),
+              .make(
+                  "limit link bandwidth", args -> new Bandwidth(args.get(RATE_LIMIT), reach(args))),
           Verb.of("network", "heal", Heal.class)
               .onAllNodes()
               .atOnce()
-              .make("end the network faults of nodes", args -> new Heal()),
+              .make("clear the network faults on nodes", args -> new Heal()),
           Verb.of("node", "crash", Crash.class)
               .with(CRASH_KIND, Crash::kind)
-              .make("kill nodes; they start again at the end", args -> crash(args)),
+              .make("crash nodes; they restart when the fault ends", args -> crash(args)),
           Verb.of("node", "restart", Restart.class)
               .atOnce()
               .with(DOWN, Restart::down)
-              .make("stop nodes and start them again", args -> new Restart(args.get(DOWN))),
-          Verb.of("node", "pause", Pause.class)
-              .make("let nodes stand still, as by SIGSTOP", args -> new Pause()),
+              .make("restart nodes", args -> new Restart(args.get(DOWN))),
+          Verb.of("node", "pause", Pause.class).make("pause nodes (SIGSTOP)", args -> new Pause()),
           Verb.of("node", "slow", Slow.class)
               .with(SLOWNESS, Slow::factor)
-              .make("slow processors down", args -> new Slow(args.get(SLOWNESS))),
+              .make("slow down CPUs", args -> new Slow(args.get(SLOWNESS))),
           Verb.of("node", "disk", Disk.class)
               .with(TROUBLE, Disk::trouble)
               .with(SYNC_LATENCY, Disk::latency)
               .make(
-                  "let disks misbehave",
+                  "inject a disk fault",
                   args -> new Disk(args.get(TROUBLE), args.get(SYNC_LATENCY))),
           Verb.of("node", "lie", Lie.class)
               .on(LIARS)
@@ -234,15 +237,16 @@ final class Verbs {
               .with(LIE_PROBABILITY, Lie::probability)
               .with(UNTRUTHS, Lie::what)
               .make(
-                  "let nodes lie to their peers (Byzantine faults)",
+                  "make nodes send false responses to peers (Byzantine fault)",
                   args -> new Lie(args.get(LIE_PROBABILITY), args.get(UNTRUTHS))),
           Verb.of("time", "drift", Drift.class)
               .with(DRIFT, Drift::ppm)
-              .make("let clocks run fast or slow", args -> new Drift(args.get(DRIFT))),
+              .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT))),
           Verb.of("time", "jump", Jump.class)
               .with(STEP, Jump::by)
               .make(
-                  "step clocks; back at the end, if it has one", args -> new Jump(args.get(STEP))),
+                  "step clocks; with --duration, step them back afterward",
+                  args -> new Jump(args.get(STEP))),
           Verb.of("time", "leap", Leap.class)
               .atOnce()
               .with(LEAP_MODE, Leap::mode)
@@ -251,19 +255,19 @@ final class Verbs {
               .with(NTP_STATE, Ntp::state)
               .with(NTP_ERROR, Ntp::error)
               .make(
-                  "change what disciplines clocks",
+                  "control the NTP daemon",
                   args -> new Ntp(args.get(NTP_STATE), args.get(NTP_ERROR))),
           Verb.of("", "workload", Fault.Workload.class)
               .withoutNodes()
               .with(WORKLOAD, Fault.Workload::name)
               .with(LOAD, Fault.Workload::factor)
               .make(
-                  "let clients ask more or less often",
+                  "scale the client request rate",
                   args -> new Fault.Workload(args.get(WORKLOAD), args.get(LOAD))),
           Verb.of("", "clear", Fault.Clear.class)
               .withoutNodes()
               .atOnce()
-              .make("end every fault that is in force", args -> new Fault.Clear()));
+              .make("clear all active faults", args -> new Fault.Clear()));
 
   /** Every command there is, in the order of the help. */
   static final List<Verb<?>> ALL =

@@ -52,7 +52,7 @@ final class Words {
       if (c == '\'' || c == '"') {
         int end = line.indexOf(c, at + 1);
         if (end < 0) {
-          mistakes.add(new Mistake(at, "the quote " + c + " is never closed"));
+          mistakes.add(new Mistake(at, "missing closing quote " + c));
           end = line.length();
         }
         text.append(line, at + 1, end);

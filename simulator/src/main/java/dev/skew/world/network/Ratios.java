@@ -7,13 +7,13 @@ final class Ratios {
 
   static void requireRatio(String what, double value) {
     if (!(value >= 0 && value <= 1)) {
-      throw new IllegalArgumentException(what + " must lie in [0, 1], got " + value);
+      throw new IllegalArgumentException(what + " must be in [0, 1], got " + value);
     }
   }
 
   static void requireCorrelation(String what, double value) {
     if (!(value >= 0 && value < 1)) {
-      throw new IllegalArgumentException(what + " must lie in [0, 1), got " + value);
+      throw new IllegalArgumentException(what + " must be in [0, 1), got " + value);
     }
   }
 }

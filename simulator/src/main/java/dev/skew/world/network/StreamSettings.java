@@ -36,7 +36,7 @@ public record StreamSettings(
   public StreamSettings {
     if (dialTimeoutNanos <= 0 || bufferMessages < 1) {
       throw new IllegalArgumentException(
-          "dial time-out and buffer must be above zero, got "
+          "dial timeout and buffer must be above zero, got "
               + dialTimeoutNanos
               + " ns and "
               + bufferMessages);

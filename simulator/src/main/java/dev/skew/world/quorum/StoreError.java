@@ -4,38 +4,39 @@ import dev.skew.kernel.ReasonCode;
 
 /** Why the quorum store rejected a request, a merge or a quarantine. */
 enum StoreError implements ReasonCode {
-  ACCUSATION_UNPROVEN("the accusation is not proved"),
-  ACCUSATION_DENIED("another copy denies the accusation"),
+  ACCUSATION_UNPROVEN("the accusation is unproven"),
+  ACCUSATION_DENIED("another replica contradicts the accusation"),
   TOO_FEW_VOTES("fewer than {0} members have voted"),
-  AMBIGUOUS_MERGE("no single version is meant by {0}"),
+  AMBIGUOUS_MERGE("{0} does not identify exactly one sibling"),
   MERGE_UNAVAILABLE("unavailable: too few replicas are up"),
-  NOT_QUARANTINED("{0} is not in quarantine"),
-  ALREADY_QUARANTINED("{0} is in quarantine already"),
+  NOT_QUARANTINED("{0} is not quarantined"),
+  ALREADY_QUARANTINED("{0} is already quarantined"),
   LAST_VOTER("{0} is the last voter"),
-  TOO_FEW_VOTERS_LEFT("too few members would be left: {0} of {1}, and a decision needs {2}"),
+  TOO_FEW_VOTERS_LEFT("too few members would remain: {0} of {1}, quorum is {2}"),
   FORCE_CASTS_NO_VOTES(
-      "{0}; force casts no votes: end another quarantine first, or cut the node off by a firewall"),
-  IS_TIMESTAMP_AUTHORITY("{0} gives out the timestamps of keyspace {1}"),
+      "{0}; --force cannot override this: lift another quarantine first, or"
+          + " isolate the node with a firewall rule"),
+  IS_TIMESTAMP_AUTHORITY("{0} is the timestamp authority of keyspace {1}"),
   TOO_FEW_REPLICAS_LEFT(
-      "too few replicas would be left of some keys of keyspace {0}: {1}, and a quorum is {2}"),
-  READ_CONTRADICTED("unavailable: replicas contradict each other about {0}"),
-  READ_UNCONFIRMED("unavailable: too few replicas vouch for the newest {0}"),
-  READ_UNAVAILABLE("unavailable: {0} replicas must answer, {1} are up"),
-  READ_TIMEOUT("read timed out with {0} of {1} answers"),
-  COORDINATOR_QUARANTINED("unavailable: {0} is in quarantine"),
-  INVALID_CONTEXT("context \"{0}\" is not one this store gave out"),
-  NEEDS_CONSENSUS("a store without consensus cannot compare-and-set nor write keys together"),
-  TOO_MANY_SIBLINGS("{0} siblings: read the key and write with its context"),
-  COUNTER_DELETE("a counter cannot be deleted: its replicas would not agree from when on to count"),
+      "too few replicas would remain for some keys in keyspace {0}: {1}, quorum" + " is {2}"),
+  READ_CONTRADICTED("unavailable: replicas returned contradictory values for {0}"),
+  READ_UNCONFIRMED("unavailable: too few replicas confirm the newest value of {0}"),
+  READ_UNAVAILABLE("unavailable: too few replicas for the read ({0} required, {1} up)"),
+  READ_TIMEOUT("read timed out with {0} of {1} responses"),
+  COORDINATOR_QUARANTINED("unavailable: {0} is quarantined"),
+  INVALID_CONTEXT("context \"{0}\" was not issued by this store"),
+  NEEDS_CONSENSUS("the quorum store does not support compare-and-set or multi-key transactions"),
+  TOO_MANY_SIBLINGS("too many siblings ({0}); read the key and write with its context"),
+  COUNTER_DELETE("a counter cannot be deleted: its replicas would not agree on the reset point"),
   NO_REPLICA_UP("unavailable: no replica of the key is up"),
-  TIMESTAMP_AUTHORITY_DOWN("unavailable: {0}, which gives timestamps, is down"),
-  WRITE_UNAVAILABLE("unavailable: {0} replicas must take the write, {1} are up"),
-  WRITE_REJECTED("{0} replicas must keep the write, only {1} can"),
+  TIMESTAMP_AUTHORITY_DOWN("unavailable: timestamp authority {0} is down"),
+  WRITE_UNAVAILABLE("unavailable: too few replicas for the write ({0} required, {1} up)"),
+  WRITE_REJECTED("too few replicas can store the write ({0} required, {1} available)"),
   FORWARD_TIMEOUT("write timed out at {0}"),
-  TIMESTAMP_QUORUM_TIMEOUT("write timed out: only {0} replicas said how late it is"),
-  TIMESTAMP_TIMEOUT("write timed out: {0} gave no timestamp"),
+  TIMESTAMP_QUORUM_TIMEOUT("write timed out waiting for replica timestamps ({0} received)"),
+  TIMESTAMP_TIMEOUT("write timed out waiting for a timestamp from {0}"),
   COMMIT_WAIT_TIMEOUT("write timed out in commit-wait"),
-  WRITE_TIMEOUT("write timed out with {0} acknowledgements");
+  WRITE_TIMEOUT("write timed out waiting for acknowledgments ({0} received)");
 
   private final String template;
 

@@ -35,7 +35,7 @@ public record RaftSettings(
               + heartbeatTicks
               + ", got "
               + electionTicks
-              + " (etcd wants five times as many)");
+              + " (etcd requires at least 5 times the heartbeat)");
     }
     if (unsafe.leaseReads() && !checkQuorum) {
       throw new IllegalArgumentException("leaseReads needs checkQuorum, got checkQuorum false");

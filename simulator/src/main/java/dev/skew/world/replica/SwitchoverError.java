@@ -5,7 +5,7 @@ import dev.skew.kernel.ReasonCode;
 /** Why a switchover was aborted. */
 enum SwitchoverError implements ReasonCode {
   RELAY_LOG_TIMEOUT("timeout reached waiting for received transactions to be applied"),
-  PRIMARY_TIMEOUT("the PRIMARY did not answer"),
+  PRIMARY_TIMEOUT("the PRIMARY did not respond"),
   CATCH_UP_TIMEOUT("timeout reached waiting for transactions of the PRIMARY to be applied"),
   CANDIDATE_REBUILDING("the instance is being rebuilt");
 

@@ -75,7 +75,7 @@ public final class CircuitBreaker {
       // More calls than the window holds are never seen (CircuitBreakerConfig does the same).
       minimumCalls = Math.min(minimumCalls, window);
       if (!(failureShare > 0 && failureShare <= 1)) {
-        throw new IllegalArgumentException("share must lie in (0, 1], got " + failureShare);
+        throw new IllegalArgumentException("share must be in (0, 1], got " + failureShare);
       }
     }
 

@@ -33,7 +33,7 @@ public record EdgeSettings(
               + bulkhead);
     }
     if (!(share >= 0 && share <= 1)) {
-      throw new IllegalArgumentException("share must lie in [0, 1], got " + share);
+      throw new IllegalArgumentException("share must be in [0, 1], got " + share);
     }
   }
 

@@ -39,7 +39,7 @@ public record ServiceGraph(
       }
     }
     if (!(admitted >= 0 && admitted <= 1)) {
-      throw new IllegalArgumentException("admitted share must lie in [0, 1], got " + admitted);
+      throw new IllegalArgumentException("admitted share must be in [0, 1], got " + admitted);
     }
   }
 
@@ -64,7 +64,7 @@ public record ServiceGraph(
         return service;
       }
     }
-    throw new IllegalArgumentException(node + " is an instance of no service");
+    throw new IllegalArgumentException(node + " is not an instance of any service");
   }
 
   public List<NodeId> instancesOf(String service) {

@@ -26,7 +26,7 @@ public record BeaconSettings(long intervalNanos, int fanout, long adoptWithinNan
     }
     if (fanout < 1 || fanout > MAX_FANOUT) {
       throw new IllegalArgumentException(
-          "fanout must lie in 1 to " + MAX_FANOUT + ", got " + fanout);
+          "fanout must be from 1 to " + MAX_FANOUT + ", got " + fanout);
     }
   }
 

@@ -13,7 +13,7 @@ public record Release(Version version, RowHash rowHash, int encoding) {
   public Release {
     if (encoding < 1 || encoding > MAX_ENCODING) {
       throw new IllegalArgumentException(
-          "encoding must lie in 1 to " + MAX_ENCODING + ", got " + encoding);
+          "encoding must be from 1 to " + MAX_ENCODING + ", got " + encoding);
     }
   }
 

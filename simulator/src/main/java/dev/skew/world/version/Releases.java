@@ -20,7 +20,7 @@ public final class Releases {
   public Releases(Collection<Release> releases) {
     for (Release release : releases) {
       if (byVersion.put(release.version(), release) != null) {
-        throw new IllegalArgumentException(release.version() + " is there twice");
+        throw new IllegalArgumentException(release.version() + " is listed more than once");
       }
     }
   }
@@ -35,7 +35,7 @@ public final class Releases {
   public Optional<String> refusal(Version version) {
     return byVersion.isEmpty() || byVersion.containsKey(version)
         ? Optional.empty()
-        : Optional.of("there is no release " + version + ", only " + names());
+        : Optional.of("unknown release \"" + version + "\"; expected one of " + names());
   }
 
   /** The release that follows a version. */

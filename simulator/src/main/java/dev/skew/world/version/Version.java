@@ -29,7 +29,7 @@ public record Version(int major, int minor, int patch) implements Comparable<Ver
 
   private static void checkPart(String name, int part) {
     if (part < 0 || part > MAX_PART) {
-      throw new IllegalArgumentException(name + " must lie in 0 to " + MAX_PART + ", got " + part);
+      throw new IllegalArgumentException(name + " must be from 0 to " + MAX_PART + ", got " + part);
     }
   }
 

@@ -20,7 +20,7 @@ public sealed interface Arrival {
     public OpenLoop {
       if (!(ratePerSecond > 0 && ratePerSecond <= MAX_RATE_PER_SECOND)) {
         throw new IllegalArgumentException(
-            "rate must lie in (0, 1000000] operations a second, got " + ratePerSecond);
+            "rate must be in (0, 1000000] operations per second, got " + ratePerSecond);
       }
       requireSessions(sessions);
     }
@@ -51,7 +51,7 @@ public sealed interface Arrival {
 
   private static void requireSessions(int sessions) {
     if (sessions < 1 || sessions > 100_000) {
-      throw new IllegalArgumentException("sessions must lie in [1, 100000], got " + sessions);
+      throw new IllegalArgumentException("sessions must be in [1, 100000], got " + sessions);
     }
   }
 }

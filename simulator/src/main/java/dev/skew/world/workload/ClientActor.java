@@ -41,7 +41,7 @@ public final class ClientActor {
 
     public ScaleLoad {
       if (!(factor > 0 && factor <= 1_000)) {
-        throw new IllegalArgumentException("load factor must lie in (0, 1000], got " + factor);
+        throw new IllegalArgumentException("load factor must be in (0, 1000], got " + factor);
       }
     }
   }
@@ -55,7 +55,7 @@ public final class ClientActor {
 
     public StretchTimeouts {
       if (!(factor >= 1)) {
-        throw new IllegalArgumentException("time-out factor must be at least 1, got " + factor);
+        throw new IllegalArgumentException("timeout factor must be at least 1, got " + factor);
       }
     }
   }

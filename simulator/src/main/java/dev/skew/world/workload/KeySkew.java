@@ -15,7 +15,7 @@ public sealed interface KeySkew {
 
     public Zipf {
       if (!(theta >= 0 && theta <= 10)) {
-        throw new IllegalArgumentException("theta must lie in [0, 10], got " + theta);
+        throw new IllegalArgumentException("theta must be in [0, 10], got " + theta);
       }
     }
   }
@@ -31,7 +31,7 @@ public sealed interface KeySkew {
     public Hotspot {
       if (!(keyShare >= 0 && keyShare <= 1 && operationShare >= 0 && operationShare <= 1)) {
         throw new IllegalArgumentException(
-            "hot shares must lie in [0, 1], got " + keyShare + " and " + operationShare);
+            "hot shares must be in [0, 1], got " + keyShare + " and " + operationShare);
       }
     }
   }

@@ -13,7 +13,7 @@ public record KeySpace(String prefix, int count, KeySkew skew) {
 
   public KeySpace {
     if (count < 1 || count > MAX_COUNT) {
-      throw new IllegalArgumentException("key count must lie in [1, 1000000], got " + count);
+      throw new IllegalArgumentException("key count must be in [1, 1000000], got " + count);
     }
   }
 }

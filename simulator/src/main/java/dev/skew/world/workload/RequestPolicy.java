@@ -15,21 +15,21 @@ public record RequestPolicy(
 
   public RequestPolicy {
     if (timeoutNanos <= 0) {
-      throw new IllegalArgumentException("time-out must be positive, got " + timeoutNanos + " ns");
+      throw new IllegalArgumentException("timeout must be positive, got " + timeoutNanos + " ns");
     }
     if (retries < 0 || retries > 20 || backoffNanos < 0) {
       throw new IllegalArgumentException(
-          "retries must lie in [0, 20] with a backoff that is not negative, got "
+          "retries must be in [0, 20] with a backoff that is not negative, got "
               + retries
               + " and "
               + backoffNanos
               + " ns");
     }
     if (valueBytes < 0 || valueBytes > 16 << 20) {
-      throw new IllegalArgumentException("value size must lie in [0, 16 MiB], got " + valueBytes);
+      throw new IllegalArgumentException("value size must be in [0, 16 MiB], got " + valueBytes);
     }
     if (!(criticalShare >= 0 && criticalShare <= 1)) {
-      throw new IllegalArgumentException("critical share must lie in [0, 1], got " + criticalShare);
+      throw new IllegalArgumentException("critical share must be in [0, 1], got " + criticalShare);
     }
   }
 
