@@ -24,7 +24,7 @@ public final class Handbook {
 
   /** From which run a page's answers are: for its test, and for nobody who is in a drill. */
   private static final Pattern SOURCE_OF_ANSWERS =
-      Pattern.compile("\\n\\*[^\\n]*`\\./skew shell --scenario [^\\n]*`\\*\\n");
+      Pattern.compile("\\n\\*[^\\n]*`skew shell --scenario [^\\n]*`\\*\\n");
 
   private final Page index;
   private final Map<String, Page> pages = new LinkedHashMap<>();
@@ -79,7 +79,7 @@ public final class Handbook {
     String file = "/operations/" + name + ".md";
     try (InputStream in = Handbook.class.getResourceAsStream(file)) {
       if (in == null) {
-        throw new IllegalStateException("the program was built without its docs" + file);
+        throw new IllegalStateException("handbook page is missing from the build: " + file);
       }
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       String markdown = SOURCE_OF_ANSWERS.matcher(text).replaceAll("");

@@ -30,7 +30,7 @@ class AlertsPageTest {
   private static final Path PAGE = Path.of("../docs/operations/alerts.md");
 
   private static final Pattern TABLE =
-      Pattern.compile("(?<=team \\| first remedy \\|\\n[| -]{1,99}\\n)(?:\\|.*\\n)*");
+      Pattern.compile("(?<=Team \\| First action \\|\\n[| -]{1,99}\\n)(?:\\|.*\\n)*");
 
   private static final Pattern RULES = Pattern.compile("```yaml\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern THRESHOLD = Pattern.compile("([<>=]+ [\\d.]+)\\s*$");

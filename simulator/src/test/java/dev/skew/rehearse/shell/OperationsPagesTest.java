@@ -35,7 +35,7 @@ class OperationsPagesTest {
           "```(?:console|sql|promql)\\n(.*?)```\\n(?:\\n```text\\n(.*?)```)?", Pattern.DOTALL);
 
   private static final Pattern RUN =
-      Pattern.compile("\\./skew shell --scenario (\\S+) --seed (\\d+) --at (\\w+)");
+      Pattern.compile("skew shell --scenario (\\S+) --seed (\\d+) --at (\\w+)");
 
   /** What experiments need; whoever mends does without. */
   private static final Pattern BREAKS =
@@ -73,7 +73,7 @@ class OperationsPagesTest {
 
   private static String answered(String part, MatchResult run)
       throws IOException, ScenarioException {
-    String scenario = Files.readString(Path.of("..", run.group(1)));
+    String scenario = Files.readString(Path.of("../scenarios", run.group(1) + ".yaml"));
     RunRequest request =
         RunRequest.of(ScenarioReader.read(run.group(1), scenario), Long.parseLong(run.group(2)));
     try (Desk desk =
