@@ -30,7 +30,7 @@ if (executablePath === undefined) {
 const browser = await chromium.launch({ executablePath });
 const made = await found(group(0), 10);
 await firstView("/", "the library");
-await firstView(`/sandboxes/${made.id}/cluster#token=${made.tokens.trainer}`, "a living cluster");
+await firstView(`/sandboxes/${made.id}/cluster#token=${made.tokens.trainer}`, "a running cluster");
 const page = await open(made);
 say("5 nodes at 10x", await frames(page), "at least 50 frames/s");
 const crowd = await open(await found(group(994), 1));
@@ -71,7 +71,7 @@ async function firstView(path, name) {
     await context.close();
   }
   millis.sort((a, b) => a - b);
-  say(`first view of ${name}, nothing cached`, `median ${whole(millis[5])} ms`, "at most 1,500 ms");
+  say(`first load of ${name}, cold cache`, `median ${whole(millis[5])} ms`, "at most 1,500 ms");
   say(`script for ${name}, compressed`, kilo(bytes), "at most 600 kB");
 }
 
@@ -123,7 +123,7 @@ async function memory(page) {
     kept.push(metrics.find((each) => each.name === "JSHeapUsedSize").value);
   }
   const some = kept.filter((_, i) => i % Math.ceil(MINUTES / 6) === 0 || i === MINUTES);
-  say(`memory in the course of ${MINUTES} minutes`, some.map(kilo).join(", "), "no growth");
+  say(`memory over ${MINUTES} minutes`, some.map(kilo).join(", "), "no growth");
 }
 
 function kilo(bytes) {

@@ -72,7 +72,7 @@ public class ClusterBenchmark {
     stopwatch.stop();
     if (hash != null && !hash.equals(report.traceHash())) {
       throw new IllegalStateException(
-          cluster.label() + " told another history: " + report.traceHash() + ", not " + hash);
+          cluster.label() + " diverged: got trace hash " + report.traceHash() + ", expected " + hash);
     }
     hash = report.traceHash();
     cost.costNanos = stopwatch.costNanos();

@@ -13,10 +13,10 @@ public enum ClusterRun {
   RAFT_IDLE("5 Raft nodes, idle", 5, 0, 3_600, ""),
   RAFT_BUSY("5 Raft nodes, 1,000 operations/s", 5, 0, 120, Workloads.RAFT.formatted(1_000)),
   EVERYTHING("19 nodes of all kinds, 1,000 operations/s", 5, 5, 120, Workloads.EVERYTHING),
-  NODES_10("10 nodes: 5 of Raft, 5 of the store", 5, 5, 1_800, Workloads.of(10)),
-  NODES_100("100 nodes: 5 of Raft, 95 of the store", 5, 95, 180, Workloads.of(100)),
-  NODES_1000("1,000 nodes: 5 of Raft, 995 of the store", 5, 995, 18, Workloads.of(1_000)),
-  BEACONS_1000("1,000 nodes: a version spreads by beacons", 5, 995, 60, Workloads.BEACONS);
+  NODES_10("10 nodes: 5 Raft, 5 store", 5, 5, 1_800, Workloads.of(10)),
+  NODES_100("100 nodes: 5 Raft, 95 store", 5, 95, 180, Workloads.of(100)),
+  NODES_1000("1,000 nodes: 5 Raft, 995 store", 5, 995, 18, Workloads.of(1_000)),
+  BEACONS_1000("1,000 nodes: rollout by version beacons", 5, 995, 60, Workloads.BEACONS);
 
   /** Who asks what, or what spreads. */
   private static final class Workloads {

@@ -75,7 +75,7 @@ public enum Contender {
     make().run(work);
     if (work.trajectory() != expectedTrajectory) {
       throw new IllegalStateException(
-          "%s with %d pending took another trajectory: %016x instead of %016x"
+          "%s with %d pending diverged: got hash %016x, expected %016x"
               .formatted(label, pending, work.trajectory(), expectedTrajectory));
     }
     return work.costNanos();

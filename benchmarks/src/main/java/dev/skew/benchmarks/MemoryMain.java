@@ -60,7 +60,7 @@ public final class MemoryMain {
     table.say("busy-day", "at 30 min", "%.1f MB", samples.get(0).liveBytes() / MEGABYTE);
     table.say("busy-day", "at 5 h", "%.1f MB", samples.get(1).liveBytes() / MEGABYTE);
     table.say("busy-day", "growth", "%.2fx", growth);
-    table.say("busy-day", "aim", "at most %.1fx", MAX_GROWTH);
+    table.say("busy-day", "target", "at most %.1fx", MAX_GROWTH);
     table.say("busy-day", "estimate at 5 h", "%.1f MB", samples.get(1).estimatedBytes() / MEGABYTE);
     table.publish("retention");
     if (growth > MAX_GROWTH) {
@@ -99,8 +99,8 @@ public final class MemoryMain {
     double last = samples.get(1).liveBytes();
     table.say(row, "heap at 15 s", "%,.1f MB", first / MEGABYTE);
     table.say(row, "initial estimate", "%.2fx", MemoryEstimate.initialBytes(scenario) / first);
-    table.say(row, "run for", "%,d s", seconds);
-    table.say(row, "heap then", "%,.1f MB", last / MEGABYTE);
+    table.say(row, "duration", "%,d s", seconds);
+    table.say(row, "final heap", "%,.1f MB", last / MEGABYTE);
     table.say(row, "running estimate", "%.2fx", samples.get(1).estimatedBytes() / last);
   }
 

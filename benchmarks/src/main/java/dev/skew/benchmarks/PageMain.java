@@ -30,7 +30,7 @@ public final class PageMain {
       Process process = browser.start();
       Table table = read(process);
       if (process.waitFor() != 0) {
-        throw new IOException("the browser did not come to an end");
+        throw new IOException("the browser benchmark did not complete");
       }
       table.publish("page");
     }
@@ -43,13 +43,13 @@ public final class PageMain {
             .lines()
             .toList();
     if (lines.isEmpty()) {
-      return Table.without("there is no Chromium");
+      return Table.without("Chromium is not installed");
     }
     Table table = new Table();
     for (String line : lines) {
       String[] words = line.split("\t", -1);
       table.say(words[0], "measured", "%s", words[1]);
-      table.say(words[0], "aim", "%s", words[2]);
+      table.say(words[0], "target", "%s", words[2]);
     }
     return table;
   }

@@ -27,32 +27,32 @@ public final class ReportMain {
           table ->
               DotPlot.draw(
                   table,
-                  "What a message hop costs, by how many are pending",
-                  "processor time a hop, ns (logarithmic)",
+                  "Time per message hop, by pending messages",
+                  "CPU time per hop, ns (logarithmic)",
                   Scale::logarithmic,
                   name -> name.contains("Skew")),
           "runs",
           table ->
               DotPlot.draw(
                   table,
-                  "How much faster than the wall clock whole runs are",
-                  "virtual seconds in a second of processor time (logarithmic)",
+                  "Simulation speed of full runs",
+                  "virtual seconds per CPU second (logarithmic)",
                   Scale::logarithmic,
                   "virtual : real"::equals),
           "nodes",
           table ->
               DotPlot.draw(
                   table,
-                  "What an event costs, by how many nodes there are",
-                  "processor time a trace event, µs",
+                  "Time per trace event, by cluster size",
+                  "CPU time per trace event, µs",
                   Scale::fromZero,
-                  "a trace event"::equals),
+                  "per trace event"::equals),
           "queries",
           table ->
               DotPlot.draw(
                   table,
-                  "Range queries over a day, beside Prometheus",
-                  "time until the answer, ms (logarithmic)",
+                  "Range queries over one day: Skew and Prometheus",
+                  "query time, ms (logarithmic)",
                   Scale::logarithmic,
                   "Skew"::equals));
 
@@ -104,7 +104,7 @@ public final class ReportMain {
     }
     Files.createDirectories(plot.getParent());
     Files.writeString(plot, drawing.apply(table));
-    return "%s\n![The table as a plot](plots/%s.svg)\n".formatted(table.markdown(), name);
+    return "%s\n![Plot of the table above](plots/%s.svg)\n".formatted(table.markdown(), name);
   }
 
   /** When it was measured and on what; two days if the results are of more than one. */

@@ -78,7 +78,7 @@ public final class RoundsMain {
       }
       double cost =
           ratio(key(contender, PENDING_TO_COMPARE), key(Contender.JAVA_QUEUE, PENDING_TO_COMPARE));
-      table.say(contender.label(), "beside PriorityQueue", "%,.2fx", cost);
+      table.say(contender.label(), "vs. PriorityQueue", "%,.2fx", cost);
     }
     table.publish("hops");
   }
@@ -103,7 +103,7 @@ public final class RoundsMain {
       double millions = NANOS_PER_SECOND / median(run + " queue event") / 1e6;
       table.put(label, "virtual : real", 1 / median(run + " virtual nano"), "%,.0f : 1");
       table.say(label, "queue events/s", "%.2f million", millions);
-      table.say(label, "a trace event", "%.2f µs", median(run + " trace event") / NANOS_PER_MICRO);
+      table.say(label, "per trace event", "%.2f µs", median(run + " trace event") / NANOS_PER_MICRO);
     }
     table.publish("runs");
     nodes();
@@ -117,10 +117,10 @@ public final class RoundsMain {
         List.of(ClusterRun.NODES_10, ClusterRun.NODES_100, ClusterRun.NODES_1000)) {
       String nodes = run.label().replaceFirst(":.*", "");
       String cost = run + " trace event";
-      table.put(nodes, "a trace event", median(cost) / NANOS_PER_MICRO, "%.2f µs");
-      table.say(nodes, "beside 10 nodes", "%.2fx", ratio(cost, few));
+      table.put(nodes, "per trace event", median(cost) / NANOS_PER_MICRO, "%.2f µs");
+      table.say(nodes, "vs. 10 nodes", "%.2fx", ratio(cost, few));
     }
-    table.say("1,000 nodes", "aim", "at most 2x");
+    table.say("1,000 nodes", "target", "at most 2x");
     table.publish("nodes");
   }
 

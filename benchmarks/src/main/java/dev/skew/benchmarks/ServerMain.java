@@ -56,7 +56,7 @@ public final class ServerMain {
         millis[i] = server.readyMillis();
       }
     }
-    say("ready after a start", "median %,.0f ms", Statistics.median(millis));
+    say("startup", "median %,.0f ms", Statistics.median(millis));
   }
 
   private void creation(LoadedServer server) throws IOException, InterruptedException {
@@ -66,7 +66,7 @@ public final class ServerMain {
       server.post("/api/sandboxes", Map.of("scenario", "truth-crisis", "seed", i, "speed", 0));
       millis[Math.max(0, i - 10)] = since(began);
     }
-    say("a sandbox is created", Statistics.waits(millis));
+    say("sandbox creation", Statistics.waits(millis));
   }
 
   /** Each shall have lived as long as somebody outside has waited. */
@@ -110,12 +110,12 @@ public final class ServerMain {
       server.follow("/api/sandboxes/" + watched + "/events");
     }
     String row =
-        "a command, beside %d streams and %d queries/s".formatted(STREAMS, QUERIES_A_SECOND);
+        "command latency with %d streams and %d queries/s".formatted(STREAMS, QUERIES_A_SECOND);
     say(row, Statistics.waits(commands(server, watched)));
-    table.say(row, "aim", "p99 at most 20 ms");
+    table.say(row, "target", "p99 at most 20 ms");
     say(
-        "its history, lived again with nobody looking",
-        isSameAlone(server, watched) ? "the same" : "ANOTHER");
+        "trace hash on replay without observers",
+        isSameAlone(server, watched) ? "identical" : "DIVERGED");
   }
 
   /** How long each took, while others ask for what the sandbox measures. */

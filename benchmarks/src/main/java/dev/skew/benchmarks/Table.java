@@ -32,7 +32,7 @@ final class Table {
   /** One that says why there is none. */
   static Table without(String reason) {
     Table table = new Table();
-    table.say("not measured", "why", reason);
+    table.say("not measured", "reason", reason);
     return table;
   }
 

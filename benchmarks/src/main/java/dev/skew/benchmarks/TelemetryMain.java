@@ -47,8 +47,8 @@ public final class TelemetryMain {
     add(table, "3 min", scrape(3 * SimTime.MINUTE));
     add(table, "1 h", scrape(HOUR_NANOS));
     add(table, "24 h", scrape(24 * HOUR_NANOS));
-    table.say("1 h", "aim", "at most 2 B");
-    table.say("24 h", "aim", "at most 2 B");
+    table.say("1 h", "target", "at most 2 B");
+    table.say("24 h", "target", "at most 2 B");
     table.publish("samples");
     compare().publish("queries");
   }
@@ -78,15 +78,15 @@ public final class TelemetryMain {
     StoreSize size = watched.size();
     double samples = size.samples();
     table.say(span, "samples", "%,d", size.samples());
-    table.say(span, "scraping one", "%,.0f ns", watched.costNanos() / samples);
-    table.say(span, "keeping one", "%.2f B", size.sampleBytes() / samples);
+    table.say(span, "scrape time per sample", "%,.0f ns", watched.costNanos() / samples);
+    table.say(span, "size per sample", "%.2f B", size.sampleBytes() / samples);
     table.say(
-        span, "with its series", "%.2f B", (size.sampleBytes() + size.seriesBytes()) / samples);
+        span, "with series overhead", "%.2f B", (size.sampleBytes() + size.seriesBytes()) / samples);
   }
 
   private static Table compare() throws IOException, InterruptedException {
     if (!PrometheusServer.isInstalled()) {
-      return Table.without("prometheus and promtool are not on the path");
+      return Table.without("prometheus and promtool are not on PATH");
     }
     TimeSeriesStore store =
         ReferenceSeries.fill(new Seed(1).fork("telemetry", "reference").random());
@@ -128,7 +128,7 @@ public final class TelemetryMain {
     String row = "`" + query + "`";
     table.put(row, "Skew", our, "%,.0f ms");
     table.put(row, "Prometheus " + prometheus.version(), their, "%,.0f ms");
-    table.say(row, "speed", "%.1fx", their / our);
+    table.say(row, "speedup", "%.1fx", their / our);
   }
 
   private static void requireEqual(String query, Matrix ours, JsonNode answer) {
@@ -138,7 +138,7 @@ public final class TelemetryMain {
       isEqual = isEqual(ours.series().get(i), theirs.get(i).path("values"));
     }
     if (!isEqual) {
-      throw new IllegalStateException("the answers to " + query + " differ");
+      throw new IllegalStateException("the results of " + query + " differ");
     }
   }
 

@@ -74,19 +74,19 @@ public final class TuningMain {
     }
     double bound = Statistics.median(loops);
     Table table = new Table();
-    String row = "1,000 futures judge " + rules + " rules, two jobs";
+    String row = "1,000 seeds, " + rules + " rules, two jobs";
     table.say(row, "measured", "%.1f min", Statistics.median(seconds) * 1_000 / 60);
-    table.say(row, "aim", "at most 10 min");
-    gain(table, "two jobs instead of one", Statistics.median(jobs), bound);
-    gain(table, "two processes instead of one", Statistics.median(processes), bound);
-    table.say("two loops instead of one", "measured", "%.2fx as fast", bound);
+    table.say(row, "target", "at most 10 min");
+    gain(table, "two jobs vs. one", Statistics.median(jobs), bound);
+    gain(table, "two processes vs. one", Statistics.median(processes), bound);
+    table.say("two loops vs. one", "measured", "%.2fx as fast", bound);
     table.publish("tune");
   }
 
   /** Two processors may be one that takes turns, so that no program gains more than loops do. */
   private static void gain(Table table, String row, double gain, double bound) {
     table.say(row, "measured", "%.2fx as fast", gain);
-    table.say(row, "aim", "at least %.2fx", 0.9 * bound);
+    table.say(row, "target", "at least %.2fx", 0.9 * bound);
   }
 
   /** Seconds for each further future, once programs have started and are compiled. */

@@ -39,8 +39,8 @@ public final class WatchingMain {
     Table sizes = new Table();
     addSize(sizes, "truth-crisis, 8 min", crisis);
     addSize(sizes, "retry-storm, 110 s", shipped("retry-storm", OptionalLong.empty()));
-    addSize(sizes, "quiet-week, its first day", shipped("quiet-week", OptionalLong.of(DAY_NANOS)));
-    sizes.say("quiet-week, its first day", "aim", "at most 2 B");
+    addSize(sizes, "quiet-week, first day", shipped("quiet-week", OptionalLong.of(DAY_NANOS)));
+    sizes.say("quiet-week, first day", "target", "at most 2 B");
     sizes.publish("watched");
     Table costs = new Table();
     addCost(costs, "truth-crisis, 8 min", crisis);
@@ -62,9 +62,9 @@ public final class WatchingMain {
     double samples = size.samples();
     table.say(label, "series", "%,d", size.series());
     table.say(label, "samples", "%,d", size.samples());
-    table.say(label, "keeping one", "%.2f B", size.sampleBytes() / samples);
+    table.say(label, "size per sample", "%.2f B", size.sampleBytes() / samples);
     table.say(
-        label, "with its series", "%.2f B", (size.sampleBytes() + size.seriesBytes()) / samples);
+        label, "with series overhead", "%.2f B", (size.sampleBytes() + size.seriesBytes()) / samples);
   }
 
   private static void addCost(Table table, String label, RunRequest request) {
@@ -79,9 +79,9 @@ public final class WatchingMain {
       judged[place] =
           millis(request, hash, new Monitoring(request, RulePack.standard())) / alone[place] - 1;
     }
-    table.say(label, "alone", "%,.0f ms", Statistics.median(alone));
+    table.say(label, "unmonitored", "%,.0f ms", Statistics.median(alone));
     table.say(label, "scraped", "%+.1f %%", 100 * Statistics.median(scraped));
-    table.say(label, "aim", "at most +10 %%");
+    table.say(label, "target", "at most +10 %%");
     table.say(label, "with rules", "%+.1f %%", 100 * Statistics.median(judged));
   }
 
@@ -94,7 +94,7 @@ public final class WatchingMain {
     Report report = new Simulation().run(request, listener);
     long endedNanos = THREADS.getCurrentThreadCpuTime();
     if (!report.traceHash().equals(hash)) {
-      throw new IllegalStateException("a run that is watched has another history");
+      throw new IllegalStateException("monitoring changed the trace hash");
     }
     return (endedNanos - beganNanos) / 1e6;
   }

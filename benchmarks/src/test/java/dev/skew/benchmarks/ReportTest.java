@@ -34,7 +34,7 @@ class ReportTest {
             | ---     | --:   | --:        | --:   |
             | `a < b` | 46 ms | 404 ms     | 8.8x  |
 
-            ![The table as a plot](plots/queries.svg)
+            ![Plot of the table above](plots/queries.svg)
             <!-- end -->
             After.
             """);
