@@ -17,7 +17,7 @@ public final class Nearest {
     if (nearest.isPresent()) {
       return "; did you mean " + nearest.get() + "?";
     }
-    return listing(known).map(words -> "; known are " + words).orElse("");
+    return listing(known).map(words -> "; expected one of " + words).orElse("");
   }
 
   /** The known words, separated by commas, if they are few enough to show. */

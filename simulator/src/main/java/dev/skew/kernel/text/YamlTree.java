@@ -52,7 +52,7 @@ public final class YamlTree {
           1,
           1,
           "",
-          "%s may have %d characters, this one has %d"
+          "%s is limited to %d characters, got %d"
               .formatted(kind.name(), MAX_CHARACTERS, text.length()));
       return null;
     }
@@ -64,10 +64,10 @@ public final class YamlTree {
           mark == null ? 1 : mark.getLine() + 1,
           mark == null ? 1 : mark.getColumn() + 1,
           "",
-          "is not YAML: " + wrong.getProblem() + remedy(wrong.getProblem()));
+          "invalid YAML: " + wrong.getProblem() + remedy(wrong.getProblem()));
       return null;
     } catch (YamlEngineException wrong) {
-      problems.add(1, 1, "", "is not YAML: " + wrong.getMessage());
+      problems.add(1, 1, "", "invalid YAML: " + wrong.getMessage());
       return null;
     }
   }
@@ -80,7 +80,7 @@ public final class YamlTree {
       return "; indent with spaces";
     }
     return problem.contains("chomping") || problem.contains("cannot start any token")
-        ? "; a value that begins with a special character needs quotes"
+        ? "; quote values that start with a special character"
         : "";
   }
 
@@ -97,7 +97,7 @@ public final class YamlTree {
     }
     Optional<Node> root = new Compose(settings).composeString(text);
     if (root.isEmpty()) {
-      problems.add(1, 1, "", "is empty; %s needs at least %s".formatted(kind.name(), kind.needs()));
+      problems.add(1, 1, "", "empty document; %s requires at least %s".formatted(kind.name(), kind.needs()));
       return null;
     }
     return isWalkable(root.get()) ? root.get() : null;
@@ -107,7 +107,7 @@ public final class YamlTree {
     int depth = 0;
     for (Event event : events) {
       if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
-        report(event.getStartMark(), "is nested more than %d deep".formatted(MAX_DEPTH));
+        report(event.getStartMark(), "nesting exceeds %d levels".formatted(MAX_DEPTH));
         return false;
       }
       if (event instanceof CollectionEndEvent) {
@@ -122,11 +122,11 @@ public final class YamlTree {
     if (++visited > MAX_NODES) {
       report(
           node.getStartMark(),
-          "stands for more than %d values once its aliases are followed".formatted(MAX_NODES));
+          "aliases expand to more than %d values".formatted(MAX_NODES));
       return false;
     }
     if (!path.add(node)) {
-      report(node.getStartMark(), "contains itself by an alias");
+      report(node.getStartMark(), "recursive alias: the value contains itself");
       return false;
     }
     boolean walkable = areChildrenWalkable(node);

@@ -84,7 +84,7 @@ public final class YamlValue {
       }
       YamlValue value = below(path.isEmpty() ? name : path + "." + name, key, tuple.getValueNode());
       if (entries.putIfAbsent(name, value) != null) {
-        value.rejectKey("is there twice; keep one");
+        value.rejectKey("duplicate key; remove one");
       }
     }
     others.forEach(entries::putIfAbsent);

@@ -14,41 +14,41 @@ final class ArrivalTable {
           "rate",
           Scalars.frequency(1_000_000),
           Arrival.Open::perSecond,
-          "Operations, over all clients.");
+          "Total operation rate across all clients.");
   private static final Field<Arrival.Open, Integer> OPEN_SESSIONS =
       Field.of(
           "sessions",
           SESSIONS,
           Arrival.Open::sessions,
-          "Sessions to which they are dealt in turn.");
+          "Number of sessions. Operations are assigned round-robin.");
   static final ObjectShape<Arrival.Open> OPEN =
       ObjectShape.of(
               "open",
               new Arrival.Open(1, 10),
-              "Operations begin at random instants, whatever became of earlier ones.")
+              "Open-loop load: operations arrive at random times, without waiting for responses.")
           .with(RATE)
           .with(OPEN_SESSIONS)
           .make(values -> new Arrival.Open(values.get(RATE), values.get(OPEN_SESSIONS)));
 
   private static final Field<Arrival.Closed, Integer> CLOSED_SESSIONS =
-      Field.required("sessions", SESSIONS, Arrival.Closed::sessions, "Sessions, over all clients.");
+      Field.required("sessions", SESSIONS, Arrival.Closed::sessions, "Total number of sessions across all clients.");
   private static final Field<Arrival.Closed, Duration> THINK =
       Field.of(
           "think",
           Scalars.duration(Duration.ZERO, LONG),
           Arrival.Closed::think,
-          "Mean pause between an answer and the next operation.");
+          "Mean think time between a response and the next operation.");
   private static final Field<Arrival.Closed, Duration> PACE =
       Field.of(
           "pace",
           Scalars.duration(Duration.ZERO, LONG),
           Arrival.Closed::pace,
-          "Least time between the beginnings of two operations of a session.");
+          "Minimum interval between operation starts in a session.");
   static final ObjectShape<Arrival.Closed> CLOSED =
       ObjectShape.of(
               "closed",
               new Arrival.Closed(1, Duration.ZERO, Duration.ZERO),
-              "In every session, one operation after the other.")
+              "Closed-loop load: each session runs one operation at a time.")
           .with(CLOSED_SESSIONS)
           .with(THINK)
           .with(PACE)

@@ -22,21 +22,21 @@ final class CallTable {
           "base",
           Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
           Retry::base,
-          "Bound of the pause before the first retry, doubled before each further one.");
+          "Maximum backoff before the first retry. Doubles with each retry.");
   private static final Field<Retry, Duration> CAP =
       Field.of(
           "cap",
           Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
           Retry::cap,
-          "Where the doubling ends.");
+          "Upper limit of the backoff.");
   private static final Field<Retry, Boolean> JITTER =
       Field.of(
           "jitter",
           Scalars.BOOLEAN,
           Retry::jitter,
-          "Whether a pause is drawn between zero and its bound (full jitter).");
+          "Randomize each backoff between zero and its maximum (full jitter).");
   private static final ObjectShape<Retry> RETRY =
-      ObjectShape.of("retry", Retry.DEFAULT, "How often and when a caller tries again.")
+      ObjectShape.of("retry", Retry.DEFAULT, "Retry policy with exponential backoff.")
           .with(ATTEMPTS)
           .with(BASE)
           .with(CAP)
@@ -48,26 +48,26 @@ final class CallTable {
                       values.get(ATTEMPTS), values.get(BASE), values.get(CAP), values.get(JITTER)));
 
   private static final Field<Budget, Boolean> BUDGET_ENABLED =
-      Field.of("enabled", Scalars.BOOLEAN, Budget::enabled, "Whether there is one.");
+      Field.of("enabled", Scalars.BOOLEAN, Budget::enabled, "Enable the retry budget.");
   private static final Field<Budget, Double> BUDGET_SHARE =
-      Field.of("share", Scalars.SHARE, Budget::share, "Of its requests that a caller may retry.");
+      Field.of("share", Scalars.SHARE, Budget::share, "Retries allowed, as a percentage of requests.");
   private static final Field<Budget, Double> BUDGET_MINIMUM =
       Field.of(
           "minPerSecond",
           Scalars.number(0, 100_000),
           Budget::minPerSecond,
-          "Retries a second that each instance may send however few requests it has.");
+          "Retries per second allowed per instance regardless of request rate.");
   private static final Field<Budget, Duration> BUDGET_TTL =
       Field.of(
           "ttl",
           Scalars.duration(Duration.ofSeconds(1), Duration.ofSeconds(60)),
           Budget::ttl,
-          "How long a request counts.");
+          "Time a request counts toward the budget.");
   private static final ObjectShape<Budget> BUDGET =
       ObjectShape.of(
               "retry-budget",
               Budget.DEFAULT,
-              "Which share of its requests a caller may retry (Finagle's RetryBudget).")
+              "Retry budget, modeled on Finagle's RetryBudget.")
           .with(BUDGET_ENABLED)
           .with(BUDGET_SHARE)
           .with(BUDGET_MINIMUM)
@@ -81,31 +81,31 @@ final class CallTable {
                       values.get(BUDGET_TTL)));
 
   private static final Field<Breaker, Boolean> BREAKER_ENABLED =
-      Field.of("enabled", Scalars.BOOLEAN, Breaker::enabled, "Whether there is one.");
+      Field.of("enabled", Scalars.BOOLEAN, Breaker::enabled, "Enable the circuit breaker.");
   private static final Field<Breaker, Integer> WINDOW =
       Field.of(
           "window",
           Scalars.count(1, 100_000),
           Breaker::window,
-          "Of how many of the last calls the share of failures is taken.");
+          "Sliding window size, in calls.");
   private static final Field<Breaker, Integer> MINIMUM_CALLS =
       Field.of(
-          "minimumCalls", Scalars.count(1, 100_000), Breaker::minimumCalls, "Fewer say nothing.");
+          "minimumCalls", Scalars.count(1, 100_000), Breaker::minimumCalls, "Minimum number of calls before the failure rate is evaluated.");
   private static final Field<Breaker, Double> FAILURES =
-      Field.of("failures", Scalars.SHARE, Breaker::failures, "Share from which on it opens.");
+      Field.of("failures", Scalars.SHARE, Breaker::failures, "Failure rate at which the breaker opens.");
   private static final Field<Breaker, Duration> OPEN =
-      Field.of("open", TIME, Breaker::open, "For how long it stays open.");
+      Field.of("open", TIME, Breaker::open, "Time the breaker stays open.");
   private static final Field<Breaker, Integer> TRIALS =
       Field.of(
           "trials",
           Scalars.count(1, 10_000),
           Breaker::trials,
-          "Calls that it lets through when half-open.");
+          "Calls permitted in the half-open state.");
   private static final ObjectShape<Breaker> BREAKER =
       ObjectShape.of(
               "circuit-breaker",
               Breaker.DEFAULT,
-              "When a caller stops calling (resilience4j's count-based circuit breaker).")
+              "Count-based circuit breaker, modeled on resilience4j.")
           .with(BREAKER_ENABLED)
           .with(WINDOW)
           .with(MINIMUM_CALLS)
@@ -128,20 +128,20 @@ final class CallTable {
           "mode",
           Shapes.choice(CacheMode.values()),
           Cache::mode,
-          "Not used, used while entries live, or used whatever their age.");
+          "`on` serves unexpired entries; `stale` also serves expired ones.");
   private static final Field<Cache, Duration> TTL =
-      Field.of("ttl", TIME, Cache::ttl, "How long an entry lives.");
+      Field.of("ttl", TIME, Cache::ttl, "Time to live of an entry.");
   private static final Field<Cache, Integer> CAPACITY =
-      Field.of("capacity", Scalars.count(1, 1_000_000), Cache::capacity, "Entries.");
+      Field.of("capacity", Scalars.count(1, 1_000_000), Cache::capacity, "Maximum number of entries.");
   private static final Field<Cache, Boolean> DELETE_ON_ERROR =
       Field.of(
           "deleteOnError",
           Scalars.BOOLEAN,
           Cache::deleteOnError,
-          "Whether a failed read deletes the entry, as if the value had been bad.");
+          "Invalidate the entry when a read fails.");
   private static final ObjectShape<Cache> CACHE =
       ObjectShape.of(
-              "cache", Cache.DEFAULT, "What each instance of a caller keeps of what it has read.")
+              "cache", Cache.DEFAULT, "Read cache in each instance of the caller.")
           .with(MODE)
           .with(TTL)
           .with(CAPACITY)
@@ -155,40 +155,40 @@ final class CallTable {
                       values.get(DELETE_ON_ERROR)));
 
   static final Field<Call, String> FROM =
-      Field.required("from", Scalars.name("the name of a service"), Call::from, "Who calls.");
+      Field.required("from", Scalars.name("a service name"), Call::from, "Calling service.");
   static final Field<Call, String> TO =
-      Field.required("to", Scalars.name("the name of a service"), Call::to, "Who is called.");
+      Field.required("to", Scalars.name("a service name"), Call::to, "Called service.");
   private static final Field<Call, Double> SHARE =
       Field.of(
-          "share", Scalars.SHARE, Call::share, "Of the caller's requests that need the callee.");
+          "share", Scalars.SHARE, Call::share, "Percentage of the caller's requests that make this call.");
   private static final Field<Call, Boolean> OPTIONAL =
       Field.of(
-          "optional", Scalars.BOOLEAN, Call::optional, "Whether a request succeeds without it.");
+          "optional", Scalars.BOOLEAN, Call::optional, "Let the request succeed even if this call fails.");
   private static final Field<Call, Duration> TIMEOUT =
-      Field.of("timeout", TIME, Call::timeout, "After which an attempt is given up.");
+      Field.of("timeout", TIME, Call::timeout, "Timeout per attempt.");
   private static final Field<Call, Integer> CONCURRENCY =
       Field.of(
           "concurrency",
           Scalars.count(0, 100_000),
           Call::concurrency,
-          "Most calls of one instance under way at a time (a bulkhead); 0 for no limit.");
+          "Maximum in-flight calls per instance (bulkhead); 0 for no limit.");
   private static final Field<Call, Retry> RETRY_OF =
-      Field.of("retry", RETRY, Call::retry, "How often and when it is tried again.");
+      Field.of("retry", RETRY, Call::retry, "Retry policy.");
   private static final Field<Call, Budget> BUDGET_OF =
-      Field.of("budget", BUDGET, Call::budget, "Which share of the requests may be retried.");
+      Field.of("budget", BUDGET, Call::budget, "Retry budget.");
   private static final Field<Call, Breaker> BREAKER_OF =
-      Field.of("breaker", BREAKER, Call::breaker, "When the caller stops calling.");
+      Field.of("breaker", BREAKER, Call::breaker, "Circuit breaker.");
   private static final Field<Call, Cache> CACHE_OF =
-      Field.of("cache", CACHE, Call::cache, "What the caller keeps of what it has read.");
+      Field.of("cache", CACHE, Call::cache, "Caller-side read cache.");
 
   /** What all edges share: an edge without its ends. */
   static final ObjectShape<Call> STANDARD =
-      guards(ObjectShape.of("call", Call.DEFAULT, "How services call each other."))
+      guards(ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."))
           .make(values -> call(values, "", ""));
 
   static final ObjectShape<Call> EDGE =
       guards(
-              ObjectShape.of("edge", Call.DEFAULT, "How one service calls another.")
+              ObjectShape.of("edge", Call.DEFAULT, "A dependency between two services.")
                   .with(FROM)
                   .with(TO))
           .make(values -> call(values, values.get(FROM), values.get(TO)));
@@ -229,7 +229,7 @@ final class CallTable {
 
   private static void checkFailures(Values values) {
     if (values.get(FAILURES) == 0) {
-      values.reject(FAILURES, "must be above 0%: a breaker that needs no failure is always open");
+      values.reject(FAILURES, "must be above 0%, or the breaker would always be open");
     }
   }
 }

@@ -24,32 +24,32 @@ final class DistributionTable {
           "mean",
           Shapes.optional(Scalars.duration(Duration.ZERO, LONGEST)),
           Parts::mean,
-          "The mean.");
+          "Mean duration.");
   private static final Field<Parts, Optional<Duration>> JITTER =
       Field.of(
           "jitter",
           Shapes.optional(Scalars.duration(Duration.ZERO, LONGEST)),
           Parts::jitter,
-          "Half the width of the uniform shape, the deviation of the others.");
+          "Half-width for uniform; standard deviation otherwise. Requires mean.");
   private static final Field<Parts, Distribution.Shape> SHAPE =
       Field.of(
           "distribution",
           Shapes.choice(Distribution.Shape.values()),
           Parts::distribution,
-          "The shape.");
+          "Distribution type.");
   private static final Field<Parts, Optional<List<Duration>>> SAMPLES =
       Field.of(
           "samples",
           Shapes.optional(Shapes.list(Scalars.duration(Duration.ZERO, LONGEST), 1, 100_000)),
           Parts::samples,
-          "Measured values instead, each as likely as the others.");
+          "Measured values to sample uniformly.");
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of(
               "distribution",
               new Parts(
                   Optional.empty(), Optional.empty(), Distribution.Shape.UNIFORM, Optional.empty()),
-              "How a time is distributed, in the terms of tc-netem.")
+              "A random duration, in tc-netem terms. Set either mean or samples.")
           .with(MEAN)
           .with(JITTER)
           .with(SHAPE)

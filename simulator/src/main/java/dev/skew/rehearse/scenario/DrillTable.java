@@ -11,27 +11,27 @@ final class DrillTable {
           "fault",
           Scalars.name("a name"),
           Clue::fault,
-          "The id of the timeline's entry that it is about; every other fault where absent.");
+          "ID of the timeline entry (default: all faults without their own hint).");
   private static final Field<Clue, String> WHERE =
-      Field.required("where", Scalars.text(300), Clue::where, "The first hint: where to look.");
+      Field.required("where", Scalars.text(300), Clue::where, "First hint: where to look.");
   private static final Field<Clue, String> WHAT =
-      Field.required("what", Scalars.text(300), Clue::what, "The second hint: what it is.");
+      Field.required("what", Scalars.text(300), Clue::what, "Second hint: the type of fault.");
 
   private static final ObjectShape<Clue> CLUE =
       ObjectShape.of(
               "drill-hint",
               new Clue("", "", ""),
-              "What is told to whoever asks for a hint; the third, its nodes, comes from the run.")
+              "Hints for one fault. The third hint, the affected nodes, is generated from the" + " run.")
           .with(FAULT)
           .with(WHERE)
           .with(WHAT)
           .make(values -> new Clue(values.get(FAULT), values.get(WHERE), values.get(WHAT)));
 
   private static final Field<DrillPart, List<Clue>> HINTS =
-      Field.of("hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "The author's own hints.");
+      Field.of("hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.");
 
   static final ObjectShape<DrillPart> DRILL =
-      ObjectShape.of("drill", new DrillPart(List.of()), "What makes a scenario a drill.")
+      ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.")
           .with(HINTS)
           .make(values -> new DrillPart(values.get(HINTS)));
 

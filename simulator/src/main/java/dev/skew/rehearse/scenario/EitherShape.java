@@ -44,7 +44,10 @@ record EitherShape<S, M, T>(
   }
 
   @Override
-  public String description() {
+  public String type() { return simple.type() + " or " + map.type(); }
+
+@Override
+public String description() {
     return simple.description() + ", or " + map.description();
   }
 

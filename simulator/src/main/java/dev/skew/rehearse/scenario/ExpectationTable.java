@@ -63,96 +63,92 @@ final class ExpectationTable {
           "measure",
           Shapes.optional(Shapes.choice(Measure.values())),
           Parts::measure,
-          "A number that the truth yields: one of the measures below.");
+          "Ground-truth measure to compare with value.");
   private static final Field<Parts, Optional<String>> EVENT =
       Field.of(
           "event",
-          Shapes.optional(Scalars.name("a kind of trace event")),
+          Shapes.optional(Scalars.name("a trace event type")),
           Parts::event,
-          "How many trace events of this kind there were, one of the events below; at least one"
-              + " where nothing is said.");
+          "Trace event type to count (default condition: at least 1).");
   private static final Field<Parts, Optional<String>> ALERT =
       Field.of(
           "alert",
           Shapes.optional(Scalars.text(200)),
           Parts::alert,
-          "How many times an alert of this name began to fire, several at a time being one; at"
-              + " least one where nothing is said.");
+          "Alert whose firings are counted (default condition: at least 1). Overlapping" + " firings count once.");
   private static final Field<Parts, Optional<String>> METRIC =
       Field.of(
           "metric",
           Shapes.optional(Scalars.text(4_096)),
           Parts::metric,
-          "A PromQL expression over what was scraped; each series that it yields must compare, and"
-              + " there must be one.");
+          "PromQL expression over scraped metrics. It must return at least one series, and" + " all must satisfy the comparison.");
   private static final Field<Parts, Optional<Invariant>> INVARIANT =
       Field.of(
           "invariant",
           Shapes.optional(Shapes.choice(Invariant.values())),
           Parts::invariant,
-          "A property that checkers judge: one of the invariants below.");
+          "Invariant to check.");
   private static final Field<Parts, Optional<Comparator>> COMPARATOR =
       Field.of(
           "comparator",
           Shapes.optional(Shapes.choice(Comparator.values())),
           Parts::comparator,
-          "How the number must compare with the value.");
+          "Comparison operator. Required with measure and metric.");
   private static final Field<Parts, Optional<String>> VALUE =
       Field.of(
           "value",
           Shapes.optional(new QuantityShape()),
           Parts::value,
-          "In the measure's unit: 3, 250ms, 99.9%, 200/s or 1.5.");
+          "Threshold in the measure's unit: 3, 250ms, 99.9%, 200/s or 1.5.");
   private static final Field<Parts, Optional<Verdict>> VERDICT =
       Field.of(
           "verdict",
           Shapes.optional(Shapes.choice(Verdict.values())),
           Parts::verdict,
-          "What checkers must say of an invariant; holds where absent. Only what is expected to"
-              + " hold stops a run.");
+          "Expected result for the invariant (default: holds). With violated or open, a" + " violation does not stop the run.");
   private static final Field<Parts, Map<String, String>> WHERE =
       Field.of(
           "where",
           new WhereShape(),
           Parts::where,
-          "Values that fields of an event must have, by name.");
+          "Count only events with these field values.");
   private static final Field<Parts, Duration> START =
-      Field.of("start", INSTANT, Parts::start, "From here, counted from the run's start.");
+      Field.of("start", INSTANT, Parts::start, "Start of the evaluation window.");
   private static final Field<Parts, Optional<Duration>> END =
       Field.of(
           "end",
           Shapes.optional(INSTANT),
           Parts::end,
-          "Up to here; the end of the run where absent.");
+          "End of the evaluation window (default: end of the run).");
   private static final Field<Parts, Edge> EDGE =
       Field.of(
           "edge",
           Shapes.choice(new Edge[] {Edge.END, Edge.ANY}),
           Parts::edge,
-          "Whether it must hold at the end of that time or at any instant of it.");
+          "Require the condition at the end of the window, or at any time in it.");
   private static final Field<Parts, Boolean> CONTINUOUS =
       Field.of(
           "continuous",
           Scalars.BOOLEAN,
           Parts::continuous,
-          "Whether it must hold at every instant of that time.");
+          "Require the condition throughout the window. Excludes edge.");
   private static final Field<Parts, Seeds> IN =
       Field.of(
           "in",
           Shapes.choice(Seeds.values()),
           Parts::seeds,
-          "In how many runs of a sweep; a single run cannot fail by some-seed.");
+          "Runs of a sweep that must meet the expectation. some-seed never fails a single" + " run.");
   private static final Field<Parts, Optional<String>> WORKLOAD =
       Field.of(
           "workload",
-          Shapes.optional(Scalars.name("the name of a workload")),
+          Shapes.optional(Scalars.name("a workload name")),
           Parts::workload,
-          "Only the operations of this workload; what checkers judge is not told apart so finely.");
+          "Limit an operation measure to this workload, or an invariant to the workload's" + " whole target.");
   private static final Field<Parts, String> COMMENT =
-      Field.of("comment", Scalars.text(1_000), Parts::comment, "Why, for the reader of a report.");
+      Field.of("comment", Scalars.text(1_000), Parts::comment, "Explanation shown in the report.");
 
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("expectation", TEMPLATE, "One thing that must come true.")
+      ObjectShape.of("expectation", TEMPLATE, "A condition on a run. Set exactly one of measure, event, alert, metric and" + " invariant.")
           .with(MEASURE)
           .with(EVENT)
           .with(ALERT)
@@ -214,13 +210,13 @@ final class ExpectationTable {
 
   private static void checkKinds(Values values) {
     if (values.isGiven(INVARIANT) && values.isGiven(COMPARATOR)) {
-      values.reject(COMPARATOR, "goes with what has a number; an invariant has a verdict");
+      values.reject(COMPARATOR, "cannot be used with invariant; use verdict");
     }
   }
 
   private static void checkEdge(Values values) {
     if (values.get(CONTINUOUS) && values.isGiven(EDGE)) {
-      values.reject(EDGE, "and continuous exclude each other; give one");
+      values.reject(EDGE, "cannot be combined with continuous; remove one");
     }
   }
 
@@ -260,14 +256,14 @@ final class ExpectationTable {
                 values.reject(
                     VALUE,
                     "must be a %s such as %s, got %s"
-                        .formatted(unit.label(), unit.example(), Nodes.shorten(value)));
+                        .formatted(unit.noun(), unit.example(), Nodes.shorten(value)));
               }
             });
   }
 
   private static void checkWorkload(Values values) {
     if (values.isGiven(WORKLOAD) && (values.isGiven(ALERT) || values.isGiven(METRIC))) {
-      values.reject(WORKLOAD, "goes with what clients see; monitoring sees the whole cluster");
+      values.reject(WORKLOAD, "cannot be used with alert or metric, which cover the whole cluster");
     }
     Place place = values.place().child(WORKLOAD.key());
     values

@@ -42,7 +42,7 @@ record InstantShape() implements Shape<Instant> {
 
   @Override
   public String description() {
-    return "a date in UTC from 1970 on, such as 2026-11-01T09:00:00Z";
+    return "a UTC timestamp in 1970 or later, such as 2026-11-01T09:00:00Z";
   }
 
   @Override

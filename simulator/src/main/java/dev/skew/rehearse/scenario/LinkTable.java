@@ -17,13 +17,13 @@ final class LinkTable {
 
   private static final Field<Loss, Double> LOSS_PROBABILITY =
       Field.required(
-          "probability", Scalars.SHARE, Loss::probability, "Share lost in the long run.");
+          "probability", Scalars.SHARE, Loss::probability, "Long-run loss rate.");
   private static final Field<Loss, Double> LOSS_CORRELATION =
       Field.of(
           "correlation",
           Scalars.CORRELATION,
           Loss::correlation,
-          "Of one packet's fate with the one before.");
+          "Correlation between consecutive losses. Excludes burst.");
   private static final Field<Loss, Double> LOSS_BURST =
       Field.of(
           "burst",
@@ -31,7 +31,7 @@ final class LinkTable {
           Loss::burst,
           "Mean number of packets lost in a row (Gilbert-Elliott).");
   private static final ObjectShape<Loss> LOSS_MAP =
-      ObjectShape.of("loss", Loss.NONE, "Which packets a link loses.")
+      ObjectShape.of("loss", Loss.NONE, "Packet loss model.")
           .with(LOSS_PROBABILITY)
           .with(LOSS_CORRELATION)
           .with(LOSS_BURST)
@@ -44,45 +44,45 @@ final class LinkTable {
                       values.get(LOSS_BURST)));
 
   private static final Field<Reorder, Double> REORDER_PROBABILITY =
-      Field.required("probability", Scalars.SHARE, Reorder::probability, "Share of candidates.");
+      Field.required("probability", Scalars.SHARE, Reorder::probability, "Probability that an eligible packet is reordered.");
   private static final Field<Reorder, Integer> REORDER_GAP =
       Field.of(
           "gap",
           Scalars.count(1, 1_000_000),
           Reorder::gap,
-          "Every so many packets, one candidate.");
+          "Every Nth packet is eligible.");
   private static final ObjectShape<Reorder> REORDER_MAP =
       ObjectShape.of(
               "reorder",
               Reorder.NONE,
-              "Which packets are sent at once, ahead of those whose latency still runs.")
+              "Packet reordering. Reordered packets skip the link latency.")
           .with(REORDER_PROBABILITY)
           .with(REORDER_GAP)
           .make(values -> new Reorder(values.get(REORDER_PROBABILITY), values.get(REORDER_GAP)));
 
   private static final Field<Bandwidth, Long> RATE =
       Field.required(
-          "rate", Scalars.bandwidth(), Bandwidth::bitsPerSecond, "How much it carries a second.");
+          "rate", Scalars.bandwidth(), Bandwidth::bitsPerSecond, "Link capacity per second.");
   private static final Field<Bandwidth, Long> QUEUE =
       Field.of(
           "queue",
           Scalars.size(1_500, 1L << 30),
           Bandwidth::queueBytes,
-          "What may wait; more is dropped.");
+          "Queue size. Excess packets are dropped.");
   private static final ObjectShape<Bandwidth> BANDWIDTH_MAP =
-      ObjectShape.of("bandwidth", Bandwidth.UNLIMITED, "How much a link carries.")
+      ObjectShape.of("bandwidth", Bandwidth.UNLIMITED, "Bandwidth limit.")
           .with(RATE)
           .with(QUEUE)
           .make(values -> new Bandwidth(values.get(RATE), values.get(QUEUE)));
 
   private static final Field<Link, Distribution> LATENCY =
-      Field.of("latency", DistributionTable.DISTRIBUTION, Link::latency, "One way.");
+      Field.of("latency", DistributionTable.DISTRIBUTION, Link::latency, "One-way latency.");
   private static final Field<Link, Double> JITTER_CORRELATION =
       Field.of(
           "jitterCorrelation",
           Scalars.CORRELATION,
           Link::jitterCorrelation,
-          "Of one packet's latency with that of the one before.");
+          "Correlation between the latencies of consecutive packets.");
   private static final Field<Link, Loss> LOSS =
       Field.of(
           "loss",
@@ -93,9 +93,9 @@ final class LinkTable {
               Function.identity(),
               loss -> Optional.of(loss.probability())),
           Link::loss,
-          "Share of packets lost.");
+          "Packet loss rate.");
   private static final Field<Link, Double> DUPLICATE =
-      Field.of("duplicate", Scalars.SHARE, Link::duplicate, "Share of packets that arrive twice.");
+      Field.of("duplicate", Scalars.SHARE, Link::duplicate, "Percentage of packets duplicated.");
   private static final Field<Link, Reorder> REORDER =
       Field.of(
           "reorder",
@@ -106,13 +106,13 @@ final class LinkTable {
               Function.identity(),
               reorder -> Optional.of(reorder.probability())),
           Link::reorder,
-          "Share of packets that overtake others.");
+          "Percentage of packets reordered.");
   private static final Field<Link, Double> CORRUPT =
       Field.of(
           "corrupt",
           Scalars.SHARE,
           Link::corrupt,
-          "Share of packets that arrive with a flipped bit.");
+          "Percentage of packets with a flipped bit.");
   private static final Field<Link, Bandwidth> BANDWIDTH =
       Field.of(
           "bandwidth",
@@ -123,13 +123,13 @@ final class LinkTable {
               Function.identity(),
               width -> Optional.of(width.bitsPerSecond()).filter(rate -> rate > 0)),
           Link::bandwidth,
-          "How much it carries; no limit where absent.");
+          "Bandwidth limit (default: unlimited).");
   private static final Field<Link, Boolean> FIFO =
       Field.of(
           "fifo",
           Scalars.BOOLEAN,
           Link::fifo,
-          "Whether packets keep their order whatever their latency.");
+          "Preserve packet order despite jitter.");
 
   private static final List<Field<Link, ?>> LINK_FIELDS =
       List.of(LATENCY, JITTER_CORRELATION, LOSS, DUPLICATE, REORDER, CORRUPT, BANDWIDTH, FIFO);
@@ -142,18 +142,18 @@ final class LinkTable {
   private static final Region SOMEWHERE = new Region("somewhere");
 
   private static final Field<RegionRule, Region> FROM_REGION =
-      Field.required("from", NodeNames.REGION, RegionRule::from, "The one region.");
+      Field.required("from", NodeNames.REGION, RegionRule::from, "Source region.");
   private static final Field<RegionRule, Region> TO_REGION =
-      Field.required("to", NodeNames.REGION, RegionRule::to, "The other region.");
+      Field.required("to", NodeNames.REGION, RegionRule::to, "Destination region.");
   private static final Field<RegionRule, Boolean> REGION_ONE_WAY =
       Field.of(
-          "oneWay", Scalars.BOOLEAN, RegionRule::oneWay, "Whether the way back is as by default.");
+          "oneWay", Scalars.BOOLEAN, RegionRule::oneWay, "Apply only from source to destination.");
   private static final ObjectShape<RegionRule> REGION_RULE =
       withLink(
               ObjectShape.of(
                       "region-link",
                       new RegionRule(SOMEWHERE, SOMEWHERE, false, Link.DEFAULT),
-                      "The links from one region to another; what is left out is as by default.")
+                      "Links between two regions. Omitted keys inherit from links.default.")
                   .with(FROM_REGION)
                   .with(TO_REGION)
                   .with(REGION_ONE_WAY),
@@ -167,18 +167,18 @@ final class LinkTable {
                       link(values)));
 
   private static final Field<NodeRule, String> FROM_NODE =
-      Field.required("from", NodeNames.NODE, NodeRule::from, "The one node.");
+      Field.required("from", NodeNames.NODE, NodeRule::from, "Source node.");
   private static final Field<NodeRule, String> TO_NODE =
-      Field.required("to", NodeNames.NODE, NodeRule::to, "The other node.");
+      Field.required("to", NodeNames.NODE, NodeRule::to, "Destination node.");
   private static final Field<NodeRule, Boolean> NODE_ONE_WAY =
       Field.of(
-          "oneWay", Scalars.BOOLEAN, NodeRule::oneWay, "Whether the way back is as by default.");
+          "oneWay", Scalars.BOOLEAN, NodeRule::oneWay, "Apply only from source to destination.");
   private static final ObjectShape<NodeRule> NODE_RULE =
       withLink(
               ObjectShape.of(
                       "node-link",
                       new NodeRule("", "", false, Link.DEFAULT),
-                      "The link from one node to another; what is left out is as by default.")
+                      "The link between two nodes. Omitted keys inherit from links.default.")
                   .with(FROM_NODE)
                   .with(TO_NODE)
                   .with(NODE_ONE_WAY),
@@ -192,20 +192,20 @@ final class LinkTable {
                       link(values)));
 
   private static final Field<LinkSettings, Link> STANDARD =
-      Field.of("default", LINK, LinkSettings::standard, "Every link that has no rule of its own.");
+      Field.of("default", LINK, LinkSettings::standard, "Defaults for all links.");
   private static final Field<LinkSettings, Optional<Link>> CLIENTS =
       Field.<LinkSettings, Optional<Link>>of(
               "clients",
               Shapes.optional(LINK),
               settings -> Optional.ofNullable(settings.client()),
-              "Between a client and any node.")
+              "Links between clients and other nodes.")
           .inheriting(values -> Optional.of(values.get(STANDARD)));
   private static final Field<LinkSettings, List<RegionRule>> BETWEEN_REGIONS =
       Field.of(
               "betweenRegions",
               Shapes.list(REGION_RULE, 0, 10_000),
               LinkSettings::betweenRegions,
-              "Rules for pairs of regions.")
+              "Overrides for region pairs.")
           .inheriting(
               values -> List.of(new RegionRule(SOMEWHERE, SOMEWHERE, false, values.get(STANDARD))));
   private static final Field<LinkSettings, List<NodeRule>> BETWEEN_NODES =
@@ -213,7 +213,7 @@ final class LinkTable {
               "betweenNodes",
               Shapes.list(NODE_RULE, 0, 10_000),
               LinkSettings::betweenNodes,
-              "Rules for pairs of nodes; they go before all others.")
+              "Overrides for node pairs.")
           .inheriting(values -> List.of(new NodeRule("", "", false, values.get(STANDARD))));
 
   private static final Field<LinkSettings, CongestionControl> CONGESTION_CONTROL =
@@ -221,13 +221,13 @@ final class LinkTable {
           "congestionControl",
           Shapes.choice(CongestionControl.values()),
           LinkSettings::congestionControl,
-          "How machines answer losses on a stream, as the kernel's setting of this name.");
+          "TCP congestion control algorithm.");
 
   static final ObjectShape<LinkSettings> LINKS =
       ObjectShape.of(
               "links",
               LinkSettings.DEFAULT,
-              "What links are like. The most particular rule wins: nodes, clients, regions, default.")
+              "Network links. Precedence, highest first: betweenNodes, clients, betweenRegions," + " default.")
           .with(STANDARD)
           .with(CLIENTS)
           .with(BETWEEN_REGIONS)
@@ -264,7 +264,7 @@ final class LinkTable {
 
   private static void checkLoss(Values values) {
     if (values.get(LOSS_CORRELATION) > 0 && values.get(LOSS_BURST) > 1) {
-      values.reject(LOSS_BURST, "and correlation are two models of loss; give one");
+      values.reject(LOSS_BURST, "cannot be combined with correlation; remove one");
     }
   }
 }

@@ -20,19 +20,19 @@ final class MachineTables {
           "append",
           DistributionTable.DISTRIBUTION,
           Disk::append,
-          "Handing a record over to the kernel.");
+          "Latency of a buffered write.");
   private static final Field<Disk, Distribution> FSYNC =
       Field.of(
           "fsync",
           DistributionTable.DISTRIBUTION,
           Disk::fsync,
-          "Making what was handed over safe.");
+          "Latency of an fsync.");
   private static final Field<Disk, Long> CAPACITY =
       Field.of(
           "capacity",
           Scalars.size(0, 1L << 50),
           Disk::capacityBytes,
-          "After which it is full; 0B for no limit.");
+          "Disk capacity; 0B for no limit.");
   private static final ObjectShape<Disk> DISK =
       ObjectShape.of("disk", Disk.DEFAULT, "A disk with a write-ahead log.")
           .with(APPEND)
@@ -45,23 +45,23 @@ final class MachineTables {
           "service",
           DistributionTable.DISTRIBUTION,
           Machine::service,
-          "How long a message keeps it busy.");
+          "Processing time per message.");
   private static final Field<Machine, Integer> QUEUE =
       Field.of(
           "queue",
           Scalars.count(1, 1_000_000),
           Machine::queueBound,
-          "Messages that may wait; more are dropped.");
+          "Message queue length. Excess messages are dropped.");
   private static final Field<Machine, Distribution> BOOT =
       Field.of(
           "boot",
           DistributionTable.DISTRIBUTION,
           Machine::boot,
-          "From the start of a process until it serves.");
+          "Process startup time.");
   private static final Field<Machine, Disk> DISK_OF =
-      Field.of("disk", DISK, Machine::disk, "Its disk.");
+      Field.of("disk", DISK, Machine::disk, "Disk latency and capacity.");
   private static final ObjectShape<Machine> MACHINE =
-      ObjectShape.of("machine", Machine.DEFAULT, "What one machine is like.")
+      ObjectShape.of("machine", Machine.DEFAULT, "Resources of one node.")
           .with(SERVICE)
           .with(QUEUE)
           .with(BOOT)
@@ -76,16 +76,16 @@ final class MachineTables {
 
   private static final Field<NodeSettings, Machine> STANDARD_MACHINE =
       Field.of(
-          "default", MACHINE, NodeSettings::standard, "Every node that has nothing of its own.");
+          "default", MACHINE, NodeSettings::standard, "Defaults for all nodes.");
   private static final Field<NodeSettings, Map<String, Machine>> OWN_MACHINES =
       Field.of(
               "byNode",
               Shapes.byNode(MACHINE),
               NodeSettings::byNode,
-              "Single nodes; what is left out is as by default.")
+              "Per-node overrides.")
           .inheriting(values -> Map.of("", values.get(STANDARD_MACHINE)));
   static final ObjectShape<NodeSettings> NODES =
-      ObjectShape.of("nodes", NodeSettings.DEFAULT, "What the machines are like.")
+      ObjectShape.of("nodes", NodeSettings.DEFAULT, "CPU and disk settings.")
           .with(STANDARD_MACHINE)
           .with(OWN_MACHINES)
           .make(values -> new NodeSettings(values.get(STANDARD_MACHINE), values.get(OWN_MACHINES)));
@@ -95,7 +95,7 @@ final class MachineTables {
           "interval",
           Scalars.duration(Duration.ofMillis(1), Duration.ofDays(1)),
           Walk::interval,
-          "From one step to the next.");
+          "Interval between steps.");
   private static final Field<Walk, Double> WALK_STEP =
       Field.required(
           "step", Scalars.rate(0, MAX_DRIFT_PPM), Walk::stepPpm, "Standard deviation of a step.");
@@ -104,9 +104,9 @@ final class MachineTables {
           "bound",
           Scalars.rate(0, MAX_DRIFT_PPM),
           Walk::boundPpm,
-          "The walk stays within plus and minus this.");
+          "Maximum absolute value of the walk.");
   private static final ObjectShape<Walk> WALK =
-      ObjectShape.of("walk", Walk.NONE, "How a clock's drift wanders.")
+      ObjectShape.of("walk", Walk.NONE, "Random walk of the drift rate.")
           .with(WALK_INTERVAL)
           .with(WALK_STEP)
           .with(WALK_BOUND)
@@ -116,21 +116,21 @@ final class MachineTables {
                       values.get(WALK_INTERVAL), values.get(WALK_STEP), values.get(WALK_BOUND)));
 
   private static final Field<Server, String> SERVER_NAME =
-      Field.required("name", Scalars.text(253), Server::name, "As ntpq shows it.");
+      Field.required("name", Scalars.text(253), Server::name, "Server name, as shown by ntpq.");
   private static final Field<Server, Integer> STRATUM =
       Field.of(
-          "stratum", Scalars.count(1, 15), Server::stratum, "1 for one beside a reference clock.");
+          "stratum", Scalars.count(1, 15), Server::stratum, "NTP stratum; 1 is attached to a reference clock.");
   private static final Field<Server, Duration> SERVER_ERROR =
       Field.of(
           "error",
           Scalars.signedDuration(Duration.ofDays(31)),
           Server::error,
-          "By which its own time is ahead of the truth.");
+          "Server offset from true time; positive is ahead.");
   private static final ObjectShape<Server> SERVER =
       ObjectShape.of(
               "ntp-server",
               new Server("", 2, Duration.ZERO),
-              "A time server; of the same name, it is the same for all nodes.")
+              "An NTP server. Nodes that list the same name share the server.")
           .with(SERVER_NAME)
           .with(STRATUM)
           .with(SERVER_ERROR)
@@ -142,24 +142,24 @@ final class MachineTables {
   private static final Shape<Duration> POLL =
       Scalars.duration(Duration.ofSeconds(8), Duration.ofSeconds(131_072));
   private static final Field<Ntp, Boolean> ENABLED =
-      Field.of("enabled", Scalars.BOOLEAN, Ntp::enabled, "Whether a time daemon runs.");
+      Field.of("enabled", Scalars.BOOLEAN, Ntp::enabled, "Run the NTP daemon.");
   private static final Field<Ntp, Duration> MIN_POLL =
       Field.of(
           "minPoll",
           POLL,
           Ntp::minPoll,
-          "Shortest time between two questions to a server, a power of two of seconds.");
+          "Minimum poll interval; a power of two in seconds.");
   private static final Field<Ntp, Duration> MAX_POLL =
-      Field.of("maxPoll", POLL, Ntp::maxPoll, "Longest time, a power of two of seconds.");
+      Field.of("maxPoll", POLL, Ntp::maxPoll, "Maximum poll interval; a power of two in seconds.");
   private static final Field<Ntp, List<Server>> SERVERS =
       Field.of(
               "servers",
               Shapes.list(SERVER, 1, 32),
               Ntp::servers,
-              "Whom it asks; of three or more, one that is wrong is outvoted.")
+              "Upstream servers. Three or more can outvote one falseticker.")
           .inheriting(values -> List.of()); // a server has its own defaults
   private static final ObjectShape<Ntp> NTP =
-      ObjectShape.of("ntp", Ntp.DEFAULT, "What disciplines a clock: ntpd as Debian ships it.")
+      ObjectShape.of("ntp", Ntp.DEFAULT, "NTP daemon, modeled on ntpd with Debian defaults.")
           .with(ENABLED)
           .with(MIN_POLL)
           .with(MAX_POLL)
@@ -180,19 +180,19 @@ final class MachineTables {
           "offset",
           Scalars.signedDuration(Duration.ofDays(365)),
           Clock::offset,
-          "Ahead of true time at the start.");
+          "Initial offset from true time; positive is ahead.");
   private static final Field<Clock, Double> DRIFT =
       Field.of(
           "drift",
           Scalars.rate(-MAX_DRIFT_PPM, MAX_DRIFT_PPM),
           Clock::driftPpm,
-          "How much faster it runs.");
+          "Drift rate; positive runs fast.");
   private static final Field<Clock, Walk> WALK_OF =
-      Field.of("walk", WALK, Clock::walk, "How its drift wanders; not at all where absent.");
+      Field.of("walk", WALK, Clock::walk, "Random walk of the drift rate (default: none).");
   private static final Field<Clock, Ntp> NTP_OF =
-      Field.of("ntp", NTP, Clock::ntp, "What disciplines it.");
+      Field.of("ntp", NTP, Clock::ntp, "NTP daemon.");
   private static final ObjectShape<Clock> CLOCK =
-      ObjectShape.of("clock", Clock.DEFAULT, "What one clock is like.")
+      ObjectShape.of("clock", Clock.DEFAULT, "The clock of one node.")
           .with(OFFSET)
           .with(DRIFT)
           .with(WALK_OF)
@@ -207,16 +207,16 @@ final class MachineTables {
 
   private static final Field<ClockSettings, Clock> STANDARD_CLOCK =
       Field.of(
-          "default", CLOCK, ClockSettings::standard, "Every node that has nothing of its own.");
+          "default", CLOCK, ClockSettings::standard, "Defaults for all nodes.");
   private static final Field<ClockSettings, Map<String, Clock>> OWN_CLOCKS =
       Field.of(
               "byNode",
               Shapes.byNode(CLOCK),
               ClockSettings::byNode,
-              "Single nodes; what is left out is as by default.")
+              "Per-node overrides.")
           .inheriting(values -> Map.of("", values.get(STANDARD_CLOCK)));
   static final ObjectShape<ClockSettings> CLOCKS =
-      ObjectShape.of("clocks", ClockSettings.DEFAULT, "What the nodes' clocks are like.")
+      ObjectShape.of("clocks", ClockSettings.DEFAULT, "Clock offset, drift and NTP settings.")
           .with(STANDARD_CLOCK)
           .with(OWN_CLOCKS)
           .make(values -> new ClockSettings(values.get(STANDARD_CLOCK), values.get(OWN_CLOCKS)));
@@ -234,7 +234,7 @@ final class MachineTables {
     if (Long.bitCount(seconds) != 1 || !values.get(poll).equals(Duration.ofSeconds(seconds))) {
       values.reject(
           poll,
-          "must be a power of two of seconds such as 64s or 1024s, got "
+          "must be a power of two in seconds, such as 64s or 1024s, got "
               + dev.skew.world.fault.Quantities.duration(values.get(poll)));
     }
   }

@@ -28,7 +28,10 @@ record MappedShape<P, T>(ObjectShape<P> map, Function<P, T> make) implements Sha
   }
 
   @Override
-  public String description() {
+  public String type() { return map.type(); }
+
+@Override
+public String description() {
     return map.description();
   }
 }

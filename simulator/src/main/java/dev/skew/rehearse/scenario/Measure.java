@@ -5,228 +5,222 @@ public enum Measure implements Labelled {
   ACKNOWLEDGED_WRITES_LOST(
       "acknowledged-writes-lost",
       Unit.COUNT,
-      "acknowledged writes that are neither there nor overwritten once all has settled"),
-  DATA_LOSS("data-loss", Unit.SHARE, "acknowledged writes lost, of all acknowledged writes"),
-  PHANTOM_WRITES("phantom-writes", Unit.COUNT, "values read that nobody had written"),
-  DUPLICATE_WRITES("duplicate-writes", Unit.COUNT, "writes that took effect more than once"),
+      "acknowledged writes neither present nor overwritten at the end of the run (checkers)"),
+  DATA_LOSS("data-loss", Unit.SHARE, "lost writes as a percentage of acknowledged writes (checkers)"),
+  PHANTOM_WRITES("phantom-writes", Unit.COUNT, "values read that were never written (checkers)"),
+  DUPLICATE_WRITES("duplicate-writes", Unit.COUNT, "writes that took effect more than once (checkers)"),
   GHOST_WRITES(
       "ghost-writes",
       Unit.COUNT,
-      "writes without an acknowledgement that took effect nevertheless"),
-  CAUSALITY_VIOLATIONS("causality-violations", Unit.COUNT, "effects seen before their causes"),
+      "unacknowledged writes that took effect (operations)"),
+  CAUSALITY_VIOLATIONS("causality-violations", Unit.COUNT, "reads that missed the cause of an effect the session had observed (checkers)"),
   CAUSALITY_REVERSED(
       "causality-reversed",
       Unit.COUNT,
-      "writes to a store whose version stands before that of a write that their session knew"),
+      "writes versioned before a write their session had already observed (store operations)"),
   CAUSALITY_IMPOSSIBLE(
       "causality-impossible",
       Unit.COUNT,
-      "the same of one key's creation and its use or deletion, or of its deletion and its creation"),
+      "reversed writes that order a key's use or deletion before its creation, or its" + " re-creation before its deletion (store operations)"),
   CAUSALITY_PARADOX(
       "causality-paradox",
       Unit.COUNT,
-      "reads by a session that had seen an effect and then did not find its cause"),
+      "same value as causality-violations (checkers)"),
   VECTOR_CLOCK_GAPS(
       "vector-clock-gaps",
       Unit.COUNT,
-      "most writes of a node that another one's vector clock lacked, looked at each second"),
+      "maximum number of one node's writes missing from another's vector clock, sampled every" + " second (store)"),
   VECTOR_CLOCK_JUMPS(
       "vector-clock-jumps",
       Unit.COUNT,
-      "times that an entry of a node's vector clock grew by more than 1,000 within a second"),
-  STALE_READS("stale-reads", Unit.COUNT, "reads by a session that missed its own writes"),
+      "times a vector clock entry grew by more than 1,000 in one second (store)"),
+  STALE_READS("stale-reads", Unit.COUNT, "read-your-writes violations (checkers)"),
   BACKWARD_READS(
-      "backward-reads", Unit.COUNT, "reads by a session that were older than its read before"),
+      "backward-reads", Unit.COUNT, "monotonic-reads violations (checkers)"),
   MINORITY_WRITES_SUCCEEDED(
       "minority-writes-succeeded",
       Unit.COUNT,
-      "writes acknowledged by a consensus node that could not reach a majority at any time of the"
-          + " operation"),
+      "writes acknowledged by a node that could not reach a majority at any point in the" + " operation (consensus operations)"),
   LEADERS_AT_ONCE(
-      "leaders-at-once", Unit.COUNT, "most nodes that held themselves for the leader at one time"),
+      "leaders-at-once", Unit.COUNT, "maximum number of simultaneous leaders (consensus)"),
   SPLIT_BRAIN_TIME(
       "split-brain-time",
       Unit.DURATION,
-      "time during which more than one node held itself for the leader"),
-  LEADERS("leaders", Unit.COUNT, "nodes that hold themselves for the leader"),
-  LEADER_CHANGES("leader-changes", Unit.COUNT, "elections won, after the first"),
-  ELECTIONS("elections", Unit.COUNT, "campaigns that nodes began"),
+      "total time with more than one leader (consensus)"),
+  LEADERS("leaders", Unit.COUNT, "nodes currently acting as leader (consensus)"),
+  LEADER_CHANGES("leader-changes", Unit.COUNT, "elections won, excluding the first (consensus)"),
+  ELECTIONS("elections", Unit.COUNT, "election campaigns started (consensus)"),
   FORK_LENGTH(
-      "fork-length", Unit.COUNT, "longest suffix of a log that the committed log contradicts"),
-  LEADERLESS_TIME("leaderless-time", Unit.DURATION, "longest time without a leader"),
+      "fork-length", Unit.COUNT, "longest log suffix that conflicts with the committed log (consensus)"),
+  LEADERLESS_TIME("leaderless-time", Unit.DURATION, "longest time without a leader (consensus)"),
   RECOVERY_TIME(
       "recovery-time",
       Unit.DURATION,
-      "from the end of a fault until one leader is known to all, writes succeed everywhere, no key"
-          + " diverges and users' requests to services succeed, the longest"),
+      "longest time from the end of a fault until all members agree on a leader, writes succeed" + " everywhere, replicas converge and service requests succeed (cluster)"),
   CONVERGENCE_TIME(
       "convergence-time",
       Unit.DURATION,
-      "from the end of a fault until all replicas of every key are equal, the longest"),
-  WRITE_AVAILABILITY("write-availability", Unit.SHARE, "writes acknowledged, of all asked"),
+      "longest time from the end of a fault until all replicas of every key match (cluster)"),
+  WRITE_AVAILABILITY("write-availability", Unit.SHARE, "write success rate (operations)"),
   WRITE_AVAILABILITY_MAJORITY(
       "write-availability-majority",
       Unit.SHARE,
-      "writes acknowledged, of those asked of nodes that could reach a majority"),
-  READ_AVAILABILITY("read-availability", Unit.SHARE, "reads answered, of all asked"),
+      "write success rate on nodes that could reach a majority (consensus operations)"),
+  READ_AVAILABILITY("read-availability", Unit.SHARE, "read success rate (operations)"),
   MINORITY_READ_AVAILABILITY(
       "minority-read-availability",
       Unit.SHARE,
-      "serializable reads answered, of those asked of nodes that could not reach a majority"),
-  OPERATIONS("operations", Unit.COUNT, "operations asked"),
-  OPERATIONS_FAILED("operations-failed", Unit.COUNT, "operations that certainly did not happen"),
+      "serializable read success rate on nodes that could not reach a majority (consensus" + " operations)"),
+  OPERATIONS("operations", Unit.COUNT, "operations issued (operations)"),
+  OPERATIONS_FAILED("operations-failed", Unit.COUNT, "operations that definitely failed (operations)"),
   OPERATIONS_UNKNOWN(
-      "operations-unknown", Unit.COUNT, "operations whose client cannot know what became of them"),
+      "operations-unknown", Unit.COUNT, "operations whose outcome is unknown to the client (operations)"),
   FAILED_TIME(
       "failed-time",
       Unit.DURATION,
-      "seconds in which operations of a target were under way and none of them succeeded"),
+      "seconds in which a target had operations in flight and none succeeded (operations)"),
   DEGRADED_TIME(
       "degraded-time",
       Unit.DURATION,
-      "other seconds in which fewer than 98.56 % of a target's operations succeeded within 1 s"),
+      "seconds, excluding failed ones, in which under 98.56% of a target's operations succeeded" + " within 1s (operations)"),
   LONGEST_OUTAGE(
       "longest-outage",
       Unit.DURATION,
-      "longest time from a failed or degraded second to another, without five good ones in a row"),
+      "longest period of failed or degraded seconds; five consecutive healthy seconds end it" + " (operations)"),
   LONGEST_UNPAGED_OUTAGE(
       "longest-unpaged-outage",
       Unit.DURATION,
-      "how much of an outage went by before an alert paged anybody; all of it without --alerts"),
+      "longest time an outage lasted before a page; the whole outage without --alerts" + " (operations)"),
   LONGEST_WRITE_GAP(
-      "longest-write-gap", Unit.DURATION, "longest time without an acknowledged write"),
-  WRITE_P50("write-p50", Unit.DURATION, "median latency of acknowledged writes"),
-  WRITE_P99("write-p99", Unit.DURATION, "99th percentile of the latency of acknowledged writes"),
-  READ_P50("read-p50", Unit.DURATION, "median latency of answered reads"),
-  READ_P99("read-p99", Unit.DURATION, "99th percentile of the latency of answered reads"),
-  RETRANSMISSIONS("retransmissions", Unit.COUNT, "segments that a stream had to send again"),
+      "longest-write-gap", Unit.DURATION, "longest time without an acknowledged write (operations)"),
+  WRITE_P50("write-p50", Unit.DURATION, "median latency of acknowledged writes (operations)"),
+  WRITE_P99("write-p99", Unit.DURATION, "p99 latency of acknowledged writes (operations)"),
+  READ_P50("read-p50", Unit.DURATION, "median latency of successful reads (operations)"),
+  READ_P99("read-p99", Unit.DURATION, "p99 latency of successful reads (operations)"),
+  RETRANSMISSIONS("retransmissions", Unit.COUNT, "TCP segments retransmitted (cluster)"),
   CONFLICTS(
       "conflicts",
       Unit.COUNT,
-      "writes that clash with another of their key, or came after a later one"),
+      "concurrent or out-of-order writes to the same key (store)"),
   UNRESOLVED_CONFLICTS(
-      "unresolved-conflicts", Unit.COUNT, "keys with more than one version that no policy merges"),
+      "unresolved-conflicts", Unit.COUNT, "keys with siblings that no policy merges (store)"),
   CONFLICT_BACKLOG(
-      "conflict-backlog", Unit.COUNT, "keys with more than one version, whoever is to merge them"),
-  CONFLICTS_AUTO("conflicts-auto", Unit.COUNT, "conflicts that a policy or versioning merged"),
+      "conflict-backlog", Unit.COUNT, "keys with siblings awaiting an automatic or manual merge (store)"),
+  CONFLICTS_AUTO("conflicts-auto", Unit.COUNT, "conflicts merged by a policy or the versioning scheme (store)"),
   CONFLICTS_MANUAL(
-      "conflicts-manual", Unit.COUNT, "conflicts that a policy left for an operator to merge"),
+      "conflicts-manual", Unit.COUNT, "conflicts queued for an operator (store)"),
   WRITES_FROZEN(
-      "writes-frozen", Unit.COUNT, "writes that clients were refused because writes were frozen"),
+      "writes-frozen", Unit.COUNT, "writes rejected by a write freeze (operations)"),
   CONFLICTS_RESOLVED(
-      "conflicts-resolved", Unit.SHARE, "conflicts that went away without anybody's help"),
-  DIVERGENT_KEYS("divergent-keys", Unit.COUNT, "keys whose replicas differ"),
-  COMMIT_WAIT_P99("commit-wait-p99", Unit.DURATION, "99th percentile of commit-wait"),
+      "conflicts-resolved", Unit.SHARE, "conflicts resolved without operator action (store)"),
+  DIVERGENT_KEYS("divergent-keys", Unit.COUNT, "keys whose replicas differ (store)"),
+  COMMIT_WAIT_P99("commit-wait-p99", Unit.DURATION, "p99 commit-wait time (store)"),
   COMMIT_WAIT_GROWTH(
       "commit-wait-growth",
       Unit.FACTOR,
-      "99th percentile of commit-wait within the span, over that before its start"),
-  CLOCK_SKEW("clock-skew", Unit.DURATION, "largest difference between two nodes' clocks"),
+      "p99 commit-wait in the window divided by p99 before it (store)"),
+  CLOCK_SKEW("clock-skew", Unit.DURATION, "largest difference between two node clocks (cluster)"),
   CLOCK_UNCERTAINTY(
-      "clock-uncertainty", Unit.DURATION, "largest half width of a node's clock interval"),
+      "clock-uncertainty", Unit.DURATION, "largest half-width of a clock's uncertainty interval (store)"),
   UNCERTAINTY_BROKEN(
-      "uncertainty-broken", Unit.COUNT, "times that true time lay outside a clock's interval"),
+      "uncertainty-broken", Unit.COUNT, "times true time fell outside a clock's uncertainty interval (store)"),
   LOGICAL_CLOCK_REGRESSIONS(
-      "logical-clock-regressions", Unit.COUNT, "times that a node's logical clock went back"),
-  VERSIONS("versions", Unit.COUNT, "versions that running stores have"),
+      "logical-clock-regressions", Unit.COUNT, "times a logical clock moved backward (store)"),
+  VERSIONS("versions", Unit.COUNT, "distinct software versions running (store)"),
   VERSION_MISMATCH_TIME(
       "version-mismatch-time",
       Unit.DURATION,
-      "time during which running stores had more than one version"),
+      "total time with more than one software version running (store)"),
   BYZANTINE_ACCUSATIONS(
       "byzantine-accusations",
       Unit.COUNT,
-      "times that a node had proof that another had lied (store, consensus)"),
+      "times a node had evidence that a peer was Byzantine (store, consensus)"),
   FALSE_ACCUSATIONS(
       "false-accusations",
       Unit.COUNT,
-      "accusations of nodes that had told no lie (store, consensus)"),
+      "accusations against honest nodes (store, consensus)"),
   QUARANTINE_TIME(
       "quarantine-time",
       Unit.DURATION,
-      "longest time from when a liar's answer was first seen to contradict others to its"
-          + " quarantine, or to a member's removal (store, consensus)"),
+      "longest time from a Byzantine node's first detected contradiction to its quarantine or" + " removal (store, consensus)"),
   QUARANTINED_NODES(
       "quarantined-nodes",
       Unit.COUNT,
-      "nodes in quarantine, or removed because they lied (store, consensus)"),
+      "nodes quarantined, or removed as Byzantine (store, consensus)"),
   VERSION_CONVERGENCE_TIME(
       "version-convergence-time",
       Unit.DURATION,
-      "from the beginning of the last deploy until all stores are up with one version"),
+      "time from the start of the last deploy until all nodes are up on one version (store)"),
   HASH_MISMATCHES(
       "hash-mismatches",
       Unit.COUNT,
-      "beacons with another hash of the rows that sender and receiver keep than the receiver's"),
+      "beacons whose hash of shared rows differed from the receiver's (store)"),
   REPAIR_ROWS_NEEDLESS(
       "repair-rows-needless",
       Unit.COUNT,
-      "rows that anti-entropy sent to replicas that had them already"),
+      "rows that anti-entropy sent to replicas that already had them (store)"),
   DECODE_FAILURES(
       "decode-failures",
       Unit.COUNT,
-      "messages dropped because the receiver's version cannot read the sender's rows"),
-  NODES_UP("nodes-up", Unit.COUNT, "nodes whose process runs"),
-  REQUEST_SUCCESS("request-success", Unit.SHARE, "users' requests to services that succeeded"),
+      "messages dropped because of an unsupported row encoding (store)"),
+  NODES_UP("nodes-up", Unit.COUNT, "nodes with a running process (cluster)"),
+  REQUEST_SUCCESS("request-success", Unit.SHARE, "user request success rate (service operations)"),
   CRITICAL_SUCCESS(
-      "critical-success", Unit.SHARE, "users' critical requests to services that succeeded"),
-  REQUEST_P50("request-p50", Unit.DURATION, "median latency of requests that succeeded"),
+      "critical-success", Unit.SHARE, "success rate of critical user requests (service operations)"),
+  REQUEST_P50("request-p50", Unit.DURATION, "median latency of successful requests (service operations)"),
   REQUEST_P99(
-      "request-p99", Unit.DURATION, "99th percentile of the latency of requests that succeeded"),
-  GOODPUT("goodput", Unit.RATE, "users' requests to services that succeeded, a second"),
+      "request-p99", Unit.DURATION, "p99 latency of successful requests (service operations)"),
+  GOODPUT("goodput", Unit.RATE, "successful user requests per second (service operations)"),
   RETRY_AMPLIFICATION(
       "retry-amplification",
       Unit.FACTOR,
-      "attempts sent to stateful services (where there are none, to those that call no others),"
-          + " over users' requests"),
+      "attempts per user request sent to stateful services, or to leaf services if none is" + " stateful (services)"),
   ATTEMPT_SUCCESS(
-      "attempt-success", Unit.SHARE, "attempts between services that succeeded, of all that ended"),
+      "attempt-success", Unit.SHARE, "success rate of completed attempts between services (services)"),
   WASTED_WORK(
       "wasted-work",
       Unit.SHARE,
-      "work of services on requests that then failed, or had been given up or answered before"),
+      "work spent on requests that failed, were abandoned or were already answered (services)"),
   BREAKER_OPEN_TIME(
-      "breaker-open-time", Unit.DURATION, "time during which some circuit breaker was open"),
-  QUEUE_LENGTH("queue-length", Unit.COUNT, "requests that wait at the busiest service instance"),
+      "breaker-open-time", Unit.DURATION, "total time with at least one circuit breaker open (services)"),
+  QUEUE_LENGTH("queue-length", Unit.COUNT, "requests queued at the busiest instance (services)"),
   DUPLICATE_EFFECTS(
-      "duplicate-effects", Unit.COUNT, "times that a request's write took effect again"),
+      "duplicate-effects", Unit.COUNT, "times a request's write was applied again (services)"),
   STORM_TIME(
       "storm-time",
       Unit.DURATION,
-      "from the end of a fault, remedies not counted, until 95 % of the users' requests of five"
-          + " seconds succeed, the longest"),
+      "longest time from the end of a fault, ignoring mitigations, until request success over" + " 5s reaches 95% (services)"),
   REPLICA_LAG_MAX(
       "replica-lag-max",
       Unit.DURATION,
-      "largest lag of a replica: the age of the oldest commit of the primary that it lacks"),
+      "maximum true replication lag: the age of the oldest primary commit missing from a" + " replica (replicas)"),
   REPLICA_LAG_P99(
-      "replica-lag-p99", Unit.DURATION, "99th percentile of replicas' lag, looked at each second"),
+      "replica-lag-p99", Unit.DURATION, "p99 true replication lag, sampled every second (replicas)"),
   REPORTED_LAG_MAX(
-      "reported-lag-max", Unit.DURATION, "largest Seconds_Behind_Source that a replica showed"),
+      "reported-lag-max", Unit.DURATION, "maximum reported Seconds_Behind_Source (replicas)"),
   HIDDEN_LAG_MAX(
       "hidden-lag-max",
       Unit.DURATION,
-      "most by which a replica's lag was larger than the Seconds_Behind_Source it showed"),
+      "maximum excess of true lag over Seconds_Behind_Source (replicas)"),
   STALE_READ_SHARE(
       "stale-read-share",
       Unit.SHARE,
-      "reads by a session that missed its own writes, of all answered (replicas)"),
+      "read-your-writes violations as a percentage of successful reads (replicas)"),
   TRANSACTIONS_LOST(
       "transactions-lost",
       Unit.COUNT,
-      "transactions committed by some primary that the present one lacks"),
+      "transactions committed on any primary but missing from the current one (replicas)"),
   ERRANT_TRANSACTIONS(
       "errant-transactions",
       Unit.COUNT,
-      "transactions on servers that are up and that the primary lacks"),
+      "transactions on running servers that the primary lacks (replicas)"),
   DIVERGED_REPLICAS(
       "diverged-replicas",
       Unit.COUNT,
-      "servers that are up and hold transactions that the primary lacks, or other rows than it"
-          + " after the same transactions"),
+      "running servers with errant transactions, or with rows that differ from the primary's" + " after the same transactions (replicas)"),
   REPLICAS_BROKEN(
-      "replicas-broken", Unit.COUNT, "replicas with a thread that an error has stopped"),
-  PRIMARIES("primaries", Unit.COUNT, "servers that are up and take writes");
+      "replicas-broken", Unit.COUNT, "replicas with a replication thread stopped by an error (replicas)"),
+  PRIMARIES("primaries", Unit.COUNT, "running servers that accept writes (replicas)");
 
   private final String label;
   private final Unit unit;
@@ -281,5 +275,8 @@ public enum Measure implements Labelled {
     public String example() {
       return example;
     }
+
+/** The name in messages and in the reference. */
+String noun() { return this == SHARE ? "percentage" : label; }
   }
 }

@@ -43,7 +43,7 @@ final class NodeNames {
 
     @Override
     public String description() {
-      return "the name of a node";
+      return "a node name";
     }
 
     @Override
@@ -77,7 +77,7 @@ final class NodeNames {
 
     @Override
     public String description() {
-      return "the name of a region";
+      return "a region name";
     }
 
     @Override

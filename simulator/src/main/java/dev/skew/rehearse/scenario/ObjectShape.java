@@ -108,16 +108,16 @@ final class ObjectShape<T> implements Shape<T> {
       }
       String key = scalar.getValue();
       if (values.nodeOf(key) != null) {
-        place.child(key).problem(scalar, "is there twice; keep one");
+        place.child(key).problem(scalar, "duplicate key; remove one");
       } else if (reserved.containsKey(key)) {
-        place.child(key).problem(scalar, "is not available yet: " + reserved.get(key));
+        place.child(key).problem(scalar, "is not supported; " + reserved.get(key));
         alternatives.forEach(group -> group.forEach(values::meant));
       } else if (keys.contains(key)) {
         values.putNode(key, tuple.getValueNode());
       } else if (isCutOff(mapping, tuple)) {
         place.problem(
             scalar,
-            "between braces a comma ends a value; put quotes around the one that goes on with "
+            "a comma ends a value inside braces; quote the value that continues with "
                 + Nodes.shorten(key));
       } else {
         place.child(Nodes.shorten(key)).problem(scalar, "unknown key" + Nearest.hint(key, keys));
@@ -141,7 +141,7 @@ final class ObjectShape<T> implements Shape<T> {
       if (values.isMeant(field.key())) {
         values.fail(field.key());
       } else if (field.required()) {
-        values.reject("needs " + field.key() + ": " + field.shape().description());
+        values.reject("missing required key " + field.key() + "; expected " + field.shape().description());
       }
       if (!field.required()) {
         values.put(field.key(), requireValue(field.get().apply(base)));
@@ -176,7 +176,7 @@ final class ObjectShape<T> implements Shape<T> {
       List<String> given = keys.stream().filter(key -> values.nodeOf(key) != null).toList();
       if (given.size() != 1 && keys.stream().noneMatch(values::isMeant)) {
         values.reject(
-            "needs one of "
+            "requires exactly one of "
                 + String.join(", ", keys)
                 + (given.isEmpty() ? "" : ", got " + String.join(" and ", given)));
       }
@@ -188,7 +188,7 @@ final class ObjectShape<T> implements Shape<T> {
         (key, others) -> {
           for (String other : others) {
             if (values.nodeOf(key) != null && values.nodeOf(other) == null) {
-              values.reject(key + " needs " + other + " beside it");
+              values.reject(key + " requires " + other );
             }
           }
         });
@@ -233,7 +233,10 @@ final class ObjectShape<T> implements Shape<T> {
   }
 
   @Override
-  public String description() {
+  public String type() { return "[%s](#%s)".formatted(name, name); }
+
+@Override
+public String description() {
     return "a map of " + name.replace('-', ' ') + " settings";
   }
 

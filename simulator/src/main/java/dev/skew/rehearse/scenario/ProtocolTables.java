@@ -24,22 +24,22 @@ final class ProtocolTables {
           "leaseReads",
           Scalars.BOOLEAN,
           Unsafe::leaseReads,
-          "A leader answers linearizable reads from its lease, trusting its clock.");
+          "Serve linearizable reads from the leader's lease, which relies on its clock.");
   private static final Field<Unsafe, Boolean> VOTES =
       Field.of(
           "votesNotPersisted",
           Scalars.BOOLEAN,
           Unsafe::votesNotPersisted,
-          "A node forgets at a crash for whom it voted.");
+          "Do not persist votes, so a crash loses them.");
   private static final Field<Unsafe, Boolean> FSYNC =
       Field.of(
           "fsyncSkipped",
           Scalars.BOOLEAN,
           Unsafe::fsyncSkipped,
-          "A node says that entries are on disk before they are.");
+          "Acknowledge entries without fsync.");
   private static final ObjectShape<Unsafe> UNSAFE =
       ObjectShape.of(
-              "unsafe", Unsafe.NONE, "What no one should switch on, except to see what happens.")
+              "unsafe", Unsafe.NONE, "Options that deliberately break Raft's safety guarantees.")
           .with(LEASE_READS)
           .with(VOTES)
           .with(FSYNC)
@@ -51,67 +51,66 @@ final class ProtocolTables {
           "release",
           Shapes.choice(Release.values()),
           ConsensusSettings::release,
-          "Whose behaviour where etcd's releases differ.");
+          "etcd release to model.");
   private static final Field<ConsensusSettings, Duration> TICK =
       Field.of(
-          "tick", TIMER, ConsensusSettings::tick, "The unit in which timers count, by own clock.");
+          "tick", TIMER, ConsensusSettings::tick, "Raft tick interval, on the node's own clock.");
   private static final Field<ConsensusSettings, Duration> HEARTBEAT =
       Field.of(
           "heartbeat",
           TIMER,
           ConsensusSettings::heartbeat,
-          "From one heartbeat to the next, a whole number of ticks.");
+          "Heartbeat interval; a multiple of tick.");
   private static final Field<ConsensusSettings, Duration> ELECTION =
       Field.of(
           "election",
           TIMER,
           ConsensusSettings::election,
-          "Shortest election timeout, a whole number of ticks; each is drawn from one to two of it.");
+          "Election timeout; a multiple of tick. Randomized between 1x and 2x.");
   private static final Field<ConsensusSettings, Boolean> PRE_VOTE =
       Field.of(
           "preVote",
           Scalars.BOOLEAN,
           ConsensusSettings::preVote,
-          "Whether a candidate asks before it raises the term.");
+          "Run a pre-vote before incrementing the term.");
   private static final Field<ConsensusSettings, Boolean> CHECK_QUORUM =
       Field.of(
           "checkQuorum",
           Scalars.BOOLEAN,
           ConsensusSettings::checkQuorum,
-          "Whether a leader that hears no majority steps down.");
+          "Make a leader step down when it loses quorum.");
   private static final Field<ConsensusSettings, Duration> REQUEST_TIMEOUT =
       Field.of(
           "requestTimeout",
           TIMER,
           ConsensusSettings::requestTimeout,
-          "After which a server gives a client's request up (etcd: 5 s and two election timeouts).");
+          "Server-side request timeout (etcd uses 5s plus two election timeouts).");
   private static final Field<ConsensusSettings, Integer> SNAPSHOT_COUNT =
       Field.of(
           "snapshotCount",
           Scalars.count(1, 100_000_000),
           ConsensusSettings::snapshotCount,
-          "Applied entries between two snapshots.");
+          "Applied entries between snapshots.");
   private static final Field<ConsensusSettings, Integer> CATCH_UP =
       Field.of(
           "catchUpEntries",
           Scalars.count(0, 100_000_000),
           ConsensusSettings::catchUpEntries,
-          "Entries kept behind a snapshot for followers that lag.");
+          "Entries retained after a snapshot for slow followers.");
   private static final Field<ConsensusSettings, Boolean> VOTE_EVIDENCE =
       Field.of(
           "voteEvidence",
           Scalars.BOOLEAN,
           ConsensusSettings::voteEvidence,
-          "Candidates and leaders of one term compare who voted for them; who voted for two of them"
-              + " is removed. No etcd does this.");
+          "Detect and remove members that vote twice in a term. Not an etcd feature.");
   private static final Field<ConsensusSettings, Unsafe> UNSAFE_OF =
-      Field.of("unsafe", UNSAFE, ConsensusSettings::unsafe, "Ways to break it; all off.");
+      Field.of("unsafe", UNSAFE, ConsensusSettings::unsafe, "Unsafe options (default: all off).");
 
   static final ObjectShape<ConsensusSettings> CONSENSUS =
       ObjectShape.of(
               "consensus",
               ConsensusSettings.DEFAULT,
-              "How the etcd nodes agree; by default as etcd 3.4 without flags.")
+              "Raft settings. The defaults match etcd 3.4.")
           .with(RELEASE)
           .with(TICK)
           .with(HEARTBEAT)
@@ -147,52 +146,51 @@ final class ProtocolTables {
           "name",
           Scalars.name("a name"),
           Keyspace::name,
-          "What its keys begin with, before a colon.");
+          "Keyspace name; keys are prefixed with it and a colon.");
   private static final Field<Keyspace, Versioning> VERSIONING =
       Field.of(
           "versioning",
           Shapes.choice(Versioning.values()),
           Keyspace::versioning,
-          "How it tells which of two versions is the later.");
+          "Scheme used to order versions of a key.");
   private static final Field<Keyspace, Integer> REPLICAS =
-      Field.of("replicas", Scalars.count(1, 30), Keyspace::replicas, "Copies of each key, N.");
+      Field.of("replicas", Scalars.count(1, 30), Keyspace::replicas, "Replication factor (N).");
   private static final Field<Keyspace, Integer> WRITE_QUORUM =
       Field.of(
           "writeQuorum",
           Scalars.count(1, 30),
           Keyspace::writeQuorum,
-          "Acknowledgements that a write waits for, W; a majority where absent.");
+          "Write quorum (W). Defaults to a majority of replicas.");
   private static final Field<Keyspace, Integer> READ_QUORUM =
       Field.of(
           "readQuorum",
           Scalars.count(1, 30),
           Keyspace::readQuorum,
-          "Answers that a read waits for, R; a majority where absent.");
+          "Read quorum (R). Defaults to a majority of replicas.");
   private static final Field<Keyspace, Boolean> SLOPPY =
       Field.of(
           "sloppyQuorum",
           Scalars.BOOLEAN,
           Keyspace::sloppyQuorum,
-          "Whether other nodes stand in for replicas that seem down.");
+          "Use fallback nodes for replicas that are marked down.");
   private static final Field<Keyspace, Boolean> COMMIT_WAIT =
       Field.of(
           "commitWait",
           Scalars.BOOLEAN,
           Keyspace::commitWait,
-          "Whether a write waits until its timestamp is past on every clock.");
+          "Delay each write until its timestamp has passed on every clock.");
   private static final Field<Keyspace, Merge> MERGE =
       Field.of(
           "merge",
           Shapes.choice(Merge.values()),
           Keyspace::merge,
-          "What the store makes of versions that stand side by side, every second; what a policy"
-              + " cannot decide waits for an operator.");
+          "Sibling merge policy, applied every second. Undecidable conflicts are queued for" + " an operator.");
   private static final Field<Keyspace, Integer> MERGE_LIMIT =
       Field.of(
           "mergeLimit",
           Scalars.count(2, 1_000),
           Keyspace::mergeLimit,
-          "How many clients' values a union may hold; more are for an operator.");
+          "Maximum values in a union. Larger ones require a manual merge.");
   private static final ObjectShape<Keyspace> KEYSPACE =
       ObjectShape.of("keyspace", Keyspace.DEFAULT, "A set of keys that share a policy.")
           .with(KEYSPACE_NAME)
@@ -216,33 +214,33 @@ final class ProtocolTables {
           "hintedHandoff",
           Scalars.BOOLEAN,
           Repair::hintedHandoff,
-          "Whether a coordinator keeps writes for a replica that does not answer.");
+          "Store hints on the coordinator for unresponsive replicas.");
   private static final Field<Repair, Duration> HINT_WINDOW =
       Field.of(
           "hintWindow",
           Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(31)),
           Repair::hintWindow,
-          "For how long it does.");
+          "Maximum replica downtime for which hints are stored.");
   private static final Field<Repair, Boolean> READ_REPAIR =
       Field.of(
           "readRepair",
           Scalars.BOOLEAN,
           Repair::readRepair,
-          "Whether a read mends the replicas that it found behind.");
+          "Repair stale replicas during reads.");
   private static final Field<Repair, Duration> ANTI_ENTROPY =
       Field.of(
           "antiEntropy",
           Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
           Repair::antiEntropy,
-          "From one comparison of hash trees to the next; 0s for never.");
+          "Interval between Merkle tree comparisons; 0s disables them.");
   private static final Field<Repair, Duration> SUSPECT_AFTER =
       Field.of(
           "suspectAfter",
           Scalars.duration(Duration.ofMillis(100), Duration.ofHours(1)),
           Repair::suspectAfter,
-          "Silence after which a node is held for down.");
+          "Time without contact before a peer is marked down.");
   private static final ObjectShape<Repair> REPAIR =
-      ObjectShape.of("repair", Repair.DEFAULT, "How replicas come together again.")
+      ObjectShape.of("repair", Repair.DEFAULT, "Replica repair and failure detection.")
           .with(HINTS)
           .with(HINT_WINDOW)
           .with(READ_REPAIR)
@@ -262,11 +260,11 @@ final class ProtocolTables {
           "periodic",
           Scalars.BOOLEAN,
           CommitLog::periodic,
-          "Acknowledge before a write is on disk: a loss of power loses it.");
+          "Acknowledge writes before fsync. A power failure can lose them.");
   private static final Field<CommitLog, Duration> PERIOD =
-      Field.of("period", TIMER, CommitLog::period, "From one sync to the next, where periodic.");
+      Field.of("period", TIMER, CommitLog::period, "Sync interval in periodic mode.");
   private static final ObjectShape<CommitLog> COMMIT_LOG =
-      ObjectShape.of("commit-log", CommitLog.DEFAULT, "When a write is on disk.")
+      ObjectShape.of("commit-log", CommitLog.DEFAULT, "Commit log durability.")
           .with(PERIODIC)
           .with(PERIOD)
           .make(values -> new CommitLog(values.get(PERIODIC), values.get(PERIOD)));
@@ -276,15 +274,15 @@ final class ProtocolTables {
           "error",
           Scalars.duration(Duration.ZERO, Duration.ofMinutes(1)),
           Uncertainty::error,
-          "By which a clock may be wrong just after a synchronisation.");
+          "Maximum clock error right after synchronization.");
   private static final Field<Uncertainty, Double> DRIFT =
       Field.of(
           "drift",
           Scalars.rate(0, 500_000),
           Uncertainty::driftPpm,
-          "By which it may drift from then on.");
+          "Maximum drift between synchronizations.");
   private static final ObjectShape<Uncertainty> UNCERTAINTY =
-      ObjectShape.of("uncertainty", Uncertainty.DEFAULT, "What commit-wait believes of clocks.")
+      ObjectShape.of("uncertainty", Uncertainty.DEFAULT, "Clock error bounds assumed by commit-wait.")
           .with(ERROR)
           .with(DRIFT)
           .make(values -> new Uncertainty(values.get(ERROR), values.get(DRIFT)));
@@ -294,39 +292,39 @@ final class ProtocolTables {
               "keyspaces",
               Shapes.list(KEYSPACE, 1, 100),
               StoreSettings::keyspaces,
-              "Sets of keys with their policies; the first takes the keys of no other.")
+              "Keyspace definitions. The first is the default keyspace.")
           .inheriting(values -> List.of()); // a keyspace has its own defaults
   private static final Field<StoreSettings, Integer> VNODES =
       Field.of(
           "vnodes",
           Scalars.count(1, 1_024),
           StoreSettings::vnodes,
-          "Tokens of each node on the ring.");
+          "Ring tokens per node.");
   private static final Field<StoreSettings, Duration> WRITE_TIMEOUT =
       Field.of(
           "writeTimeout",
           TIMER,
           StoreSettings::writeTimeout,
-          "After which a coordinator gives a write up.");
+          "Coordinator write timeout.");
   private static final Field<StoreSettings, Duration> READ_TIMEOUT =
       Field.of(
           "readTimeout",
           TIMER,
           StoreSettings::readTimeout,
-          "After which a coordinator gives a read up.");
+          "Coordinator read timeout.");
   private static final Field<StoreSettings, Repair> REPAIR_OF =
-      Field.of("repair", REPAIR, StoreSettings::repair, "How replicas come together again.");
+      Field.of("repair", REPAIR, StoreSettings::repair, "Replica repair and failure detection.");
   private static final Field<StoreSettings, CommitLog> COMMIT_LOG_OF =
-      Field.of("commitLog", COMMIT_LOG, StoreSettings::commitLog, "When a write is on disk.");
+      Field.of("commitLog", COMMIT_LOG, StoreSettings::commitLog, "Commit log durability.");
   private static final Field<StoreSettings, Uncertainty> UNCERTAINTY_OF =
       Field.of(
           "uncertainty",
           UNCERTAINTY,
           StoreSettings::uncertainty,
-          "What commit-wait believes of clocks.");
+          "Clock error bounds assumed by commit-wait.");
 
   static final ObjectShape<StoreSettings> STORE =
-      ObjectShape.of("store", StoreSettings.DEFAULT, "How the quorum store works.")
+      ObjectShape.of("store", StoreSettings.DEFAULT, "Quorum store settings.")
           .with(KEYSPACES)
           .with(VNODES)
           .with(WRITE_TIMEOUT)
@@ -358,7 +356,7 @@ final class ProtocolTables {
   private static void refuseBrokenTicks(Values values, Field<ConsensusSettings, Duration> timer) {
     if (values.get(timer).toNanos() % values.get(TICK).toNanos() != 0) {
       values.reject(
-          timer, "must be a whole number of ticks of " + TICK.shape().write(values.get(TICK)));
+          timer, "must be a multiple of the tick interval, " + TICK.shape().write(values.get(TICK)));
     }
   }
 
@@ -368,13 +366,13 @@ final class ProtocolTables {
           ELECTION,
           "must be longer than the heartbeat of "
               + TICK.shape().write(values.get(HEARTBEAT))
-              + "; etcd wants at least five times as much");
+              + "; etcd requires at least five times the heartbeat");
     }
   }
 
   private static void checkLease(Values values) {
     if (values.get(UNSAFE_OF).leaseReads() && !values.get(CHECK_QUORUM)) {
-      values.reject(CHECK_QUORUM, "must be true where reads are answered from a lease");
+      values.reject(CHECK_QUORUM, "must be true when unsafe.leaseReads is enabled");
     }
   }
 
@@ -421,7 +419,7 @@ final class ProtocolTables {
     if (values.get(COMMIT_WAIT) && !values.get(VERSIONING).isByTimestamp()) {
       values.reject(
           COMMIT_WAIT,
-          "needs versions by timestamp: last-write-wins, hlc or db-timestamp, not "
+          "requires versioning last-write-wins, hlc or db-timestamp, got "
               + values.get(VERSIONING).label());
     }
   }
@@ -430,9 +428,9 @@ final class ProtocolTables {
     if (values.get(MERGE) != Merge.MANUAL && values.get(VERSIONING) != Versioning.VECTOR_CLOCK) {
       values.reject(
           MERGE,
-          "needs versions side by side, which only vector-clock keeps; "
+          "requires versioning vector-clock; "
               + values.get(VERSIONING).label()
-              + " decides by itself");
+              + " does not keep siblings");
     }
   }
 
@@ -440,7 +438,7 @@ final class ProtocolTables {
     Set<String> seen = new HashSet<>();
     for (Keyspace keyspace : values.get(KEYSPACES)) {
       if (!seen.add(keyspace.name())) {
-        values.reject(KEYSPACES, "has keyspace " + keyspace.name() + " twice; keep one");
+        values.reject(KEYSPACES, "duplicate keyspace \"" + keyspace.name() + "\"; remove one");
       }
     }
   }

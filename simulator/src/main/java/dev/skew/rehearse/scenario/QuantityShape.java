@@ -36,6 +36,6 @@ record QuantityShape() implements Shape<String> {
 
   @Override
   public String description() {
-    return "a number, a duration, a share or a rate";
+    return "a number, duration, percentage or rate";
   }
 }

@@ -18,11 +18,11 @@ final class QueryField {
     try {
       ValueType type = PromqlEngine.typeOf(ENGINE.parse(expression));
       if (type != ValueType.VECTOR && type != ValueType.SCALAR) {
-        values.reject(field, "must yield numbers, not a " + type.words());
+        values.reject(field, "must return an instant vector or a scalar, got a " + type.words());
       }
     } catch (PromqlParseException wrong) {
       int column = CommandField.column(values.where(field), wrong.offset());
-      values.reject(field, column, "is no PromQL: " + wrong.reason());
+      values.reject(field, column, "invalid PromQL: " + wrong.reason());
     }
   }
 }

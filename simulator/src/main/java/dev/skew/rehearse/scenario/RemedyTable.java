@@ -22,21 +22,21 @@ final class RemedyTable {
           "alert",
           Scalars.text(200),
           Parts::alert,
-          "The name of a shipped alert; the act comes each time that the first of this name fires.");
+          "Built-in alert that triggers the command each time it starts firing. Overlapping" + " firings count once.");
   private static final Field<Parts, String> FAULT =
       Field.required(
-          "fault", Scalars.text(4_096), Parts::fault, "The command, as an operator would type it.");
+          "fault", Scalars.text(4_096), Parts::fault, "Command to run.");
   private static final Field<Parts, Duration> AFTER =
       Field.of(
           "after",
           Scalars.duration(Duration.ZERO, LONGEST),
           Parts::after,
-          "From the alert to the act.");
+          "Delay between the alert and the command.");
   private static final Field<Parts, String> COMMENT =
-      Field.of("comment", Scalars.text(1_000), Parts::comment, "For the reader.");
+      Field.of("comment", Scalars.text(1_000), Parts::comment, "Free-form note.");
 
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("remedy", TEMPLATE, "An act that follows an alert by itself.")
+      ObjectShape.of("remedy", TEMPLATE, "An auto-remediation: a command triggered by an alert.")
           .with(ALERT)
           .with(FAULT)
           .with(AFTER)
@@ -64,7 +64,7 @@ final class RemedyTable {
     Set<String> names = RulePack.alertNames(model.rules());
     String alert = values.get(ALERT);
     if (!names.contains(alert)) {
-      values.reject(ALERT, "no shipped rule has this alert" + Nearest.hint(alert, names));
+      values.reject(ALERT, "unknown built-in alert" + Nearest.hint(alert, names));
     }
   }
 }

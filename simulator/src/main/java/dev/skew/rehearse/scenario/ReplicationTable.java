@@ -13,62 +13,61 @@ final class ReplicationTable {
           "applyTime",
           DistributionTable.DISTRIBUTION,
           ReplicationSettings::applyTime,
-          "What an applier needs for a transaction, besides syncing its own log.");
+          "Time to apply a transaction on a replica, excluding log sync.");
   private static final Field<ReplicationSettings, Duration> THROTTLE =
       Field.of(
           "throttle",
           Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
           ReplicationSettings::throttle,
-          "How old a transaction must be before a replica executes it (SOURCE_DELAY).");
+          "Replication delay (SOURCE_DELAY).");
   private static final Field<ReplicationSettings, Duration> RETENTION =
       Field.of(
           "retention",
           Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(365)),
           ReplicationSettings::retention,
-          "How long a server keeps files of its binary log (binlog_expire_logs_seconds); looked at"
-              + " when a file is full.");
+          "Binary log retention, enforced at rotation (binlog_expire_logs_seconds).");
   private static final Field<ReplicationSettings, Long> FILE_SIZE =
       Field.of(
           "fileSize",
           Scalars.size(4_096, 1L << 30),
           ReplicationSettings::fileBytes,
-          "After which a server begins a new file (max_binlog_size).");
+          "Binary log rotation size (max_binlog_size).");
   private static final Field<ReplicationSettings, Boolean> AUTO_POSITION =
       Field.of(
           "autoPosition",
           Scalars.BOOLEAN,
           ReplicationSettings::autoPosition,
-          "Whether a replica asks for transactions by GTID, or by file and position.");
+          "Use GTID auto-positioning instead of file and position.");
   private static final Field<ReplicationSettings, Duration> HEARTBEAT =
       Field.of(
           "heartbeat",
           TIMER,
           ReplicationSettings::heartbeat,
-          "After which a source with nothing to send says so (SOURCE_HEARTBEAT_PERIOD).");
+          "Heartbeat interval of an idle source (SOURCE_HEARTBEAT_PERIOD).");
   private static final Field<ReplicationSettings, Duration> NET_TIMEOUT =
       Field.of(
           "netTimeout",
           TIMER,
           ReplicationSettings::netTimeout,
-          "Silence after which a replica dials again (replica_net_timeout).");
+          "Idle time before a replica reconnects (replica_net_timeout).");
   private static final Field<ReplicationSettings, Duration> CONNECT_RETRY =
       Field.of(
           "connectRetry",
           TIMER,
           ReplicationSettings::connectRetry,
-          "From one attempt to connect to the next (SOURCE_CONNECT_RETRY).");
+          "Interval between connection attempts (SOURCE_CONNECT_RETRY).");
   private static final Field<ReplicationSettings, Duration> TAKEOVER_TIMEOUT =
       Field.of(
           "takeoverTimeout",
           TIMER,
           ReplicationSettings::takeoverTimeout,
-          "How long each wait of a promotion may last before it is undone (dba.gtidWaitTimeout).");
+          "Timeout for each wait in a promotion, after which it rolls back" + " (dba.gtidWaitTimeout).");
 
   static final ObjectShape<ReplicationSettings> REPLICATION =
       ObjectShape.of(
               "replication",
               ReplicationSettings.DEFAULT,
-              "How the MySQL servers replicate; the first one is the primary at the start.")
+              "MySQL replication. The first server starts as the primary.")
           .with(APPLY_TIME)
           .with(THROTTLE)
           .with(RETENTION)
@@ -89,7 +88,7 @@ final class ReplicationTable {
           HEARTBEAT,
           "must be shorter than netTimeout, "
               + NET_TIMEOUT.shape().write(values.get(NET_TIMEOUT))
-              + "; MySQL takes half of it");
+              + "; MySQL defaults to half of it");
     }
   }
 

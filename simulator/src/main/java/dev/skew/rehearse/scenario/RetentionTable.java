@@ -8,34 +8,31 @@ final class RetentionTable {
           "writeDigests",
           Scalars.count(100, RetentionSettings.UNLIMITED),
           RetentionSettings::writeDigests,
-          "Older writes whose values the checkers recognize. A read of a value beyond them is"
-              + " undecided.");
+          "Past writes whose values the checkers recognize. Reads of older values are" + " undecided.");
   private static final Field<RetentionSettings, Integer> ACKNOWLEDGED =
       Field.of(
           "acknowledgedWrites",
           Scalars.count(100, RetentionSettings.UNLIMITED),
           RetentionSettings::acknowledgedWrites,
-          "Acknowledged writes among which lost ones are counted. Beyond them the count is a"
-              + " lower bound.");
+          "Acknowledged writes tracked for loss. Above this limit, the loss count is a lower" + " bound.");
   private static final Field<RetentionSettings, Integer> SAMPLES =
       Field.of(
           "quantileSamples",
           Scalars.count(100, RetentionSettings.UNLIMITED),
           RetentionSettings::quantileSamples,
-          "Samples up to which a quantile is exact. Beyond them it is accurate to 0.1%.");
+          "Sample limit for exact quantiles. Above it, they are accurate to 0.1%.");
   private static final Field<RetentionSettings, Integer> TRANSACTIONS =
       Field.of(
           "replicatedTransactions",
           Scalars.count(100, RetentionSettings.UNLIMITED),
           RetentionSettings::replicatedTransactions,
-          "Transactions that a MySQL binary log keeps in memory although every server has"
-              + " executed them.");
+          "Fully replicated transactions that a MySQL binary log keeps in memory.");
 
   static final ObjectShape<RetentionSettings> RETENTION =
       ObjectShape.of(
               "retention",
               RetentionSettings.DEFAULT,
-              "How much history a run keeps. Higher limits need more memory.")
+              "History limits of a run. Higher limits use more memory.")
           .with(DIGESTS)
           .with(ACKNOWLEDGED)
           .with(SAMPLES)

@@ -33,7 +33,7 @@ record RouteShape() implements Shape<Route> {
 
   @Override
   public String description() {
-    return "round-robin, leader, nearest-region or the name of a node";
+    return "round-robin, leader, nearest-region or a node name";
   }
 
   @Override

@@ -21,24 +21,24 @@ final class Scalars {
   /** A share in [0%, 100%]. */
   static final Shape<Double> SHARE =
       new TextShape<>(
-          "a share such as 40%",
+          "percentage", "a percentage such as 40%",
           Quantities.SHARE_PATTERN, Quantities::share, Quantities::share, value -> null);
 
   /** A share in [0%, 100%). */
   static final Shape<Double> CORRELATION =
       new TextShape<>(
-          "a share below 100%",
+          "percentage below 100%", "a percentage below 100%",
           "^[0-9]{1,2}(\\.[0-9]{1,400})?%$",
           Quantities::share,
           Quantities::share,
-          value -> value < 1 ? null : "must lie in [0%, 100%), got 100%");
+          value -> value < 1 ? null : "must be below 100%, got 100%");
 
   private Scalars() {}
 
   /** A duration in [min, max]. */
   static Shape<Duration> duration(Duration min, Duration max) {
     return new TextShape<>(
-        "a duration such as 250ms, from " + range(min, max, Quantities::duration),
+        "duration " + interval(min, max, Quantities::duration), "a duration such as 250ms, from " + range(min, max, Quantities::duration),
         Quantities.DURATION_PATTERN,
         Quantities::duration,
         Quantities::duration,
@@ -48,7 +48,7 @@ final class Scalars {
   /** A duration with a sign, in [-max, max]. */
   static Shape<Duration> signedDuration(Duration max) {
     return new TextShape<>(
-        "a duration such as +250ms or -5m, of at most " + Quantities.duration(max),
+        "duration " + interval(max.negated(), max, Quantities::duration), "a duration such as +250ms or -5m, up to " + Quantities.duration(max),
         Quantities.SIGNED_DURATION_PATTERN,
         Quantities::signedDuration,
         Quantities::duration,
@@ -58,7 +58,7 @@ final class Scalars {
   /** A clock's rate in ppm, in [min, max]. */
   static Shape<Double> rate(double min, double max) {
     return new TextShape<>(
-        "a rate such as 50ppm or +50ms/min, from " + range(min, max, Quantities::rate),
+        "drift " + interval(min, max, Quantities::rate), "a drift rate such as 50ppm or +50ms/min, from " + range(min, max, Quantities::rate),
         Quantities.RATE_PATTERN,
         Quantities::rate,
         Quantities::rate,
@@ -68,7 +68,7 @@ final class Scalars {
   /** How often, per second, above zero and up to max. */
   static Shape<Double> frequency(double max) {
     return new TextShape<>(
-        "a rate such as 200/s, of at most " + Quantities.frequency(max),
+        "rate up to " + Quantities.frequency(max), "a rate such as 200/s, up to " + Quantities.frequency(max),
         Quantities.FREQUENCY_PATTERN,
         Quantities::frequency,
         Quantities::frequency,
@@ -81,7 +81,7 @@ final class Scalars {
 
   static Shape<Long> size(long min, long max) {
     return new TextShape<>(
-        "a size such as 64KiB, from " + range(min, max, Quantities::size),
+        "size " + interval(min, max, Quantities::size), "a size such as 64KiB, from " + range(min, max, Quantities::size),
         Quantities.SIZE_PATTERN,
         Quantities::size,
         Quantities::size,
@@ -91,11 +91,11 @@ final class Scalars {
   /** Bits a second, above zero. */
   static Shape<Long> bandwidth() {
     return new TextShape<>(
-        "a bandwidth such as 10Mbit",
+        "bit rate", "a bandwidth such as 10Mbit",
         Quantities.BANDWIDTH_PATTERN,
         Quantities::bandwidth,
         Quantities::bandwidth,
-        value -> value > 0 ? null : "must be above 0bit; leave it out for no limit");
+        value -> value > 0 ? null : "must be above 0bit; omit it for no limit");
   }
 
   static Shape<Integer> count(int min, int max) {
@@ -114,7 +114,7 @@ final class Scalars {
   /** A version such as v2.1.0. */
   static Shape<Version> version() {
     return new TextShape<>(
-        "a version such as v2.1.0",
+        "version", "a version such as v2.1.0",
         Version.PATTERN,
         Version::parse,
         Version::toString,
@@ -124,12 +124,12 @@ final class Scalars {
   /** A name in kebab-case. */
   static Shape<String> name(String what) {
     return new TextShape<>(
-        what + ", in lower case with digits and dashes",
+        "name", what + " (lowercase letters, digits and hyphens)",
         NAME.pattern(),
         text -> {
           if (!NAME.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                "must be a name in lower case with digits and dashes, such as eu-west-1, got "
+                "must be a name such as eu-west-1 (up to 63 lowercase letters," + " digits and hyphens, starting with a letter), got "
                     + Nodes.shorten(text));
           }
           return text;
@@ -142,18 +142,20 @@ final class Scalars {
     return write.apply(min) + " to " + write.apply(max);
   }
 
+private static <V> String interval(V min, V max, Function<V, String> write) { return write.apply(min) + ".." + write.apply(max); }
+
   private static <V extends Comparable<V>> Function<V, @Nullable String> within(
       V min, V max, Function<V, String> write) {
     return value ->
         value.compareTo(min) >= 0 && value.compareTo(max) <= 0
             ? null
-            : "must lie in [%s, %s], got %s"
+            : "must be between %s and %s, got %s"
                 .formatted(write.apply(min), write.apply(max), write.apply(value));
   }
 
   /** A quantity that is written as text. */
   private record TextShape<V>(
-      String description,
+      String type, String description,
       String pattern,
       Function<String, V> parse,
       Function<V, String> render,
@@ -212,7 +214,10 @@ final class Scalars {
     }
 
     @Override
-    public String description() {
+    public String type() { return "boolean"; }
+
+@Override
+public String description() {
       return "true or false";
     }
 
@@ -236,7 +241,7 @@ final class Scalars {
       }
       long value = Long.parseLong(Nodes.text(node));
       if (value < min || value > max) {
-        place.problem(node, "must lie in [%d, %d], got %d".formatted(min, max, value));
+        place.problem(node, "must be between %d and %d, got %d".formatted(min, max, value));
         return null;
       }
       return (int) value;
@@ -252,8 +257,11 @@ final class Scalars {
     }
 
     @Override
-    public String description() {
-      return "a whole number from %d to %d".formatted(min, max);
+    public String type() { return "integer " + min + ".." + max; }
+
+@Override
+public String description() {
+      return "an integer from %d to %d".formatted(min, max);
     }
 
     @Override
@@ -278,7 +286,7 @@ final class Scalars {
       if (!(value >= min && value <= max)) {
         place.problem(
             node,
-            "must lie in [%s, %s], got %s"
+            "must be between %s and %s, got %s"
                 .formatted(
                     Quantities.number(min), Quantities.number(max), Quantities.number(value)));
         return null;
@@ -296,7 +304,10 @@ final class Scalars {
     }
 
     @Override
-    public String description() {
+    public String type() { return "number " + interval(min, max, Quantities::number); }
+
+@Override
+public String description() {
       return "a number from " + Quantities.number(min) + " to " + Quantities.number(max);
     }
 

@@ -39,14 +39,14 @@ public final class ScenarioReader {
       if (Files.size(file) > YamlTree.MAX_CHARACTERS) {
         throw refusal(
             name,
-            "a scenario may have %d bytes, this file has %d"
+            "a scenario is limited to %d bytes, got %d"
                 .formatted(YamlTree.MAX_CHARACTERS, Files.size(file)));
       }
       byte[] bytes = Files.readAllBytes(file);
       return read(
           name, StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
     } catch (CharacterCodingException wrong) {
-      throw refusal(name, "must be text in UTF-8");
+      throw refusal(name, "must be UTF-8 text");
     } catch (IOException wrong) {
       throw refusal(name, "cannot be read: " + reason(file, wrong));
     }
@@ -54,9 +54,9 @@ public final class ScenarioReader {
 
   private static String reason(Path file, IOException wrong) {
     if (Files.notExists(file)) {
-      return "there is no such file";
+      return "no such file";
     }
-    return Files.isDirectory(file) ? "it is a directory" : wrong.toString();
+    return Files.isDirectory(file) ? "is a directory" : wrong.toString();
   }
 
   private static ScenarioException refusal(String name, String message) {

@@ -24,16 +24,16 @@ final class ScenarioTable {
   private static final Scenario TEMPLATE = defaults(Model.DEFAULT);
 
   private static final Field<Scenario, String> NAME =
-      Field.required("name", Scalars.name("a name"), Scenario::name, "As reports show it.");
+      Field.required("name", Scalars.name("a name"), Scenario::name, "Scenario name, shown in reports.");
   private static final Field<Scenario, String> DESCRIPTION =
       Field.of(
-          "description", Scalars.text(10_000), Scenario::description, "What it rehearses and why.");
+          "description", Scalars.text(10_000), Scenario::description, "Description and purpose.");
   private static final Field<Scenario, String> TEACHES =
       Field.of(
           "teaches",
           Scalars.text(300),
           Scenario::teaches,
-          "What one learns from it, in a line, as the table of scenarios shows it.");
+          "One-line takeaway, shown in scenario lists.");
   static final Field<Scenario, Integer> MODEL =
       Field.of(
           "model",
@@ -42,76 +42,76 @@ final class ScenarioTable {
           "Version of the simulation model. `--model` and the HTTP field `model` override it.");
   private static final Field<Scenario, Instant> START =
       Field.of(
-          "start", new InstantShape(), Scenario::start, "Wall date at which virtual time begins.");
+          "start", new InstantShape(), Scenario::start, "Wall-clock time at the start of the run.");
   private static final Field<Scenario, Duration> DURATION =
       Field.required(
           "duration",
           Scalars.duration(Duration.ofMillis(1), LONGEST),
           Scenario::duration,
-          "How much virtual time a run lasts.");
+          "Run length in virtual time.");
   private static final Field<Scenario, Topology> TOPOLOGY =
       Field.required(
-          "topology", TopologyTable.TOPOLOGY, Scenario::topology, "Who is there and where.");
+          "topology", TopologyTable.TOPOLOGY, Scenario::topology, "Regions and nodes.");
   private static final Field<Scenario, ConsensusSettings> CONSENSUS =
       machinery(
-          "consensus", ProtocolTables.CONSENSUS, Machinery::consensus, "How the etcd nodes agree.");
+          "consensus", ProtocolTables.CONSENSUS, Machinery::consensus, "Raft settings of the etcd nodes.");
   private static final Field<Scenario, StoreSettings> STORE =
-      machinery("store", ProtocolTables.STORE, Machinery::store, "How the quorum store works.");
+      machinery("store", ProtocolTables.STORE, Machinery::store, "Quorum store settings.");
   private static final Field<Scenario, ReplicationSettings> REPLICATION =
       machinery(
           "replication",
           ReplicationTable.REPLICATION,
           Machinery::replication,
-          "How the MySQL servers replicate.");
+          "MySQL replication settings.");
   private static final Field<Scenario, ClockSettings> CLOCKS =
       machinery(
-          "clocks", MachineTables.CLOCKS, Machinery::clocks, "What the nodes' clocks are like.");
+          "clocks", MachineTables.CLOCKS, Machinery::clocks, "Clock offset, drift and NTP settings.");
   private static final Field<Scenario, LinkSettings> LINKS =
-      machinery("links", LinkTable.LINKS, Machinery::links, "What the links are like.");
+      machinery("links", LinkTable.LINKS, Machinery::links, "Network latency, loss and bandwidth.");
   private static final Field<Scenario, NodeSettings> NODES =
-      machinery("nodes", MachineTables.NODES, Machinery::nodes, "What the machines are like.");
+      machinery("nodes", MachineTables.NODES, Machinery::nodes, "CPU and disk settings.");
   private static final Field<Scenario, CallGraph> SERVICES =
-      machinery("services", ServiceTable.GRAPH, Machinery::services, "Which services there are.");
+      machinery("services", ServiceTable.GRAPH, Machinery::services, "Service call graph.");
   private static final Field<Scenario, RetentionSettings> RETENTION =
       machinery(
           "retention",
           RetentionTable.RETENTION,
           Machinery::retention,
-          "How much history a run keeps.");
+          "History limits.");
   private static final Field<Scenario, List<Workload>> WORKLOADS =
       Field.of(
           "workloads",
           Shapes.list(WorkloadTable.WORKLOAD, 0, 100),
           Scenario::workloads,
-          "What clients do.");
+          "Client load.");
   private static final Field<Scenario, List<TimelineEntry>> TIMELINE =
       Field.of(
           "timeline",
           Shapes.list(TimelineTable.ENTRY, 0, 1_000),
           Scenario::timeline,
-          "What goes wrong.");
+          "Scheduled faults and operator actions.");
   private static final Field<Scenario, List<Remedy>> REMEDIES =
       Field.of(
           "remedies",
           Shapes.list(RemedyTable.REMEDY, 0, 100),
           Scenario::remedies,
-          "What follows an alert by itself.");
+          "Auto-remediations triggered by alerts.");
   private static final Field<Scenario, List<Expectation>> EXPECT =
       Field.of(
           "expect",
           Shapes.list(ExpectationTable.EXPECTATION, 0, 1_000),
           Scenario::expect,
-          "What must come true.");
+          "Expectations that the run must meet.");
 
   private static final Field<Scenario, Optional<DrillPart>> DRILL =
       Field.of(
           "drill",
           Shapes.optional(DrillTable.DRILL),
           Scenario::drill,
-          "That people can rehearse with it, and hints for them.");
+          "Makes the scenario available as a drill.");
 
   static final ObjectShape<Scenario> SCENARIO =
-      ObjectShape.of("scenario", TEMPLATE, "A scenario: everything that a run needs but its seed.")
+      ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
           .with(NAME)
           .with(DESCRIPTION)
           .with(TEACHES)
@@ -132,7 +132,7 @@ final class ScenarioTable {
           .with(REMEDIES)
           .with(EXPECT)
           .with(DRILL)
-          .reserve("rules", "name rule files with --rules")
+          .reserve("rules", "pass rule files with --rules")
           .check(ScenarioTable::refuseTwinWorkloads, WORKLOADS)
           .check(ScenarioTable::refuseTwinEntries, TIMELINE)
           .check(ScenarioTable::refuseStrayHints, TIMELINE, DRILL)
@@ -192,7 +192,7 @@ final class ScenarioTable {
     Set<String> names = new HashSet<>();
     for (Workload workload : values.get(WORKLOADS)) {
       if (!names.add(workload.name())) {
-        values.reject(WORKLOADS, "has " + workload.name() + " twice; names must differ");
+        values.reject(WORKLOADS, "duplicate workload \"" + workload.name() + "\"; names must be unique");
       }
     }
   }
@@ -201,7 +201,7 @@ final class ScenarioTable {
     Set<String> ids = new HashSet<>();
     for (TimelineEntry entry : values.get(TIMELINE)) {
       if (!entry.id().isEmpty() && !ids.add(entry.id())) {
-        values.reject(TIMELINE, "has id " + entry.id() + " twice; ids must differ");
+        values.reject(TIMELINE, "duplicate id \"" + entry.id() + "\"; ids must be unique");
       }
     }
   }
@@ -212,7 +212,7 @@ final class ScenarioTable {
       if (!clue.fault().isEmpty() && !ids.contains(clue.fault())) {
         values.reject(
             DRILL,
-            "has a hint about %s, which is no id in the timeline%s"
+            "hint refers to unknown timeline id \"%s\"%s"
                 .formatted(clue.fault(), Nearest.hint(clue.fault(), ids)));
       }
     }

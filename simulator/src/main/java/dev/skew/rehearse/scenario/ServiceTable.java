@@ -24,28 +24,28 @@ final class ServiceTable {
           "by",
           Shapes.choice(ShedPolicy.values()),
           Shedding::by,
-          "Nothing, what comes to a long queue, what has waited long, or what is not critical.");
+          "Shed by queue length, queueing delay (codel) or request priority.");
   private static final Field<Shedding, Integer> LIMIT =
       Field.of(
           "limit",
           Scalars.count(1, 1_000_000),
           Shedding::limit,
-          "By queue-length: once so many wait, only critical requests may join them.");
+          "For queue-length: length at which only critical requests are admitted.");
   private static final Field<Shedding, Duration> TARGET =
       Field.of(
           "target",
           TIME,
           Shedding::target,
-          "By codel: how long a request may wait while a queue stands.");
+          "For codel: maximum wait while there is a standing queue.");
   private static final Field<Shedding, Duration> INTERVAL =
       Field.of(
           "interval",
           TIME,
           Shedding::interval,
-          "By codel: how long otherwise, and after how long a queue counts as standing.");
+          "For codel: maximum wait otherwise, and time until a queue counts as standing.");
   private static final ObjectShape<Shedding> SHEDDING =
       ObjectShape.of(
-              "shedding", Shedding.DEFAULT, "What is turned away although the queue has room.")
+              "shedding", Shedding.DEFAULT, "Load shedding: rejecting requests before the queue is full.")
           .with(BY)
           .with(LIMIT)
           .with(TARGET)
@@ -58,49 +58,49 @@ final class ServiceTable {
 
   private static final Field<Service, String> NAME =
       Field.required(
-          "name", Scalars.name("a name"), Service::name, "As the topology's nodes name it.");
+          "name", Scalars.name("a name"), Service::name, "Service name, as used in topology.nodes.");
   private static final Field<Service, Integer> CONCURRENCY =
       Field.of(
           "concurrency",
           Scalars.count(1, 100_000),
           Service::concurrency,
-          "Requests that an instance has in hand at a time, waiting for a dependency included.");
+          "Maximum concurrent requests per instance, including those waiting on a dependency.");
   private static final Field<Service, Integer> QUEUE =
       Field.of(
           "queue",
           Scalars.count(0, 1_000_000),
           Service::queue,
-          "Requests that may wait; more are refused.");
+          "Request queue length. Excess requests are rejected.");
   private static final Field<Service, Distribution> WORK =
       Field.of(
           "work",
           DistributionTable.DISTRIBUTION,
           Service::work,
-          "How long its own part of a request takes.");
+          "Processing time per request, excluding dependencies.");
   private static final Field<Service, Shedding> SHED =
-      Field.of("shed", SHEDDING, Service::shed, "What is turned away although the queue has room.");
+      Field.of("shed", SHEDDING, Service::shed, "Load shedding policy.");
   private static final Field<Service, Boolean> STATEFUL =
       Field.of(
           "stateful",
           Scalars.BOOLEAN,
           Service::stateful,
-          "Whether writes take effect here; callers then ask the instance that has the key.");
+          "Apply writes in this service. Callers route to the instance that owns the key.");
   private static final Field<Service, Boolean> IDEMPOTENCY =
       Field.of(
           "idempotency",
           Scalars.BOOLEAN,
           Service::idempotency,
-          "Whether it remembers the idempotency keys of writes and does none twice.");
+          "Deduplicate writes by idempotency key.");
 
   private static final Field<Service, LatencyMeter> MEASURES_LATENCY_WITH =
       Field.of(
           "measuresLatencyWith",
           Shapes.choice(LatencyMeter.values()),
           Service::measuresLatencyWith,
-          "By what it knows which instances of its callees are fast, to ask them more often.");
+          "Clock used for latency-aware load balancing across callee instances.");
 
   private static final ObjectShape<Service> STANDARD =
-      settings(ObjectShape.of("service-defaults", Service.DEFAULT, "What services are like."))
+      settings(ObjectShape.of("service-defaults", Service.DEFAULT, "Defaults for all services."))
           .make(values -> service(values, ""));
   private static final ObjectShape<Service> SERVICE =
       settings(ObjectShape.of("service", Service.DEFAULT, "One service.").with(NAME))
@@ -119,43 +119,41 @@ final class ServiceTable {
       new Parts(Service.DEFAULT, Call.DEFAULT, List.of(), List.of(), false, false);
 
   private static final Field<Parts, Service> STANDARD_OF =
-      Field.of("default", STANDARD, Parts::standard, "What a service does not say of itself.");
+      Field.of("default", STANDARD, Parts::standard, "Defaults for all services.");
   private static final Field<Parts, Call> STANDARD_EDGE =
       Field.of(
           "defaultEdge",
           CallTable.STANDARD,
           Parts::standardEdge,
-          "What an edge does not say of itself.");
+          "Defaults for all edges.");
   private static final Field<Parts, List<Service>> SERVICES =
       Field.of(
               "graph",
               Shapes.list(SERVICE, 1, MAX_SERVICES),
               Parts::services,
-              "The services; users ask the first. Where absent: api-gw, svc-auth, svc-user,"
-                  + " svc-order and database.")
+              "Services; the first receives user requests (default: api-gw, svc-auth, svc-user," + " svc-order, database).")
           .inheriting(values -> List.of(values.get(STANDARD_OF)));
   private static final Field<Parts, List<Call>> EDGES =
       Field.of(
               "edges",
               Shapes.list(CallTable.EDGE, 0, 1_000),
               Parts::edges,
-              "Who calls whom; a service asks its dependencies one after the other.")
+              "Dependencies, called sequentially. Requires graph.")
           .inheriting(values -> List.of(values.get(STANDARD_EDGE)));
   private static final Field<Parts, Boolean> DEADLINES =
       Field.of(
           "deadlines",
           Scalars.BOOLEAN,
           Parts::deadlines,
-          "Whether a call tells how much time is left for it, so that nobody begins with what"
-              + " nobody waits for.");
+          "Propagate deadlines, so callees skip expired requests.");
   private static final Field<Parts, Boolean> CANCELLATION =
       Field.of(
           "cancellation",
           Scalars.BOOLEAN,
           Parts::cancellation,
-          "Whether a caller that gives up says so.");
+          "Propagate cancellation when a caller abandons a call.");
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("services", TEMPLATE, "A call graph of services.")
+      ObjectShape.of("services", TEMPLATE, "Service call graph.")
           .with(STANDARD_OF)
           .with(STANDARD_EDGE)
           .with(SERVICES)
@@ -253,7 +251,7 @@ final class ServiceTable {
     Set<String> seen = new HashSet<>();
     for (Service service : values.get(SERVICES)) {
       if (!seen.add(service.name())) {
-        values.reject(SERVICES, "has " + service.name() + " twice; keep one");
+        values.reject(SERVICES, "duplicate service \"" + service.name() + "\"; remove one");
       }
     }
   }
@@ -261,7 +259,7 @@ final class ServiceTable {
   private static void checkEdges(Values values) {
     if (!values.isGiven(SERVICES)) {
       if (values.isGiven(EDGES)) {
-        values.reject(EDGES, "needs graph beside it: the services that it is between");
+        values.reject(EDGES, "requires graph, which defines the services");
       }
       return;
     }
@@ -270,7 +268,7 @@ final class ServiceTable {
     for (Call edge : values.get(EDGES)) {
       for (String end : List.of(edge.from(), edge.to())) {
         if (!names.contains(end)) {
-          values.reject(EDGES, "has no service " + end + Nearest.hint(end, names));
+          values.reject(EDGES, "unknown service \"" + end + "\"" + Nearest.hint(end, names));
         }
       }
       // An order of the services in which every edge leads forward cannot have a circle.
@@ -279,11 +277,11 @@ final class ServiceTable {
           && names.contains(edge.to())) {
         values.reject(
             EDGES,
-            "has %s:%s, but %s does not stand after %s in graph; a service calls only later ones"
+            ("invalid edge %s:%s; list %s after %s in graph, because a service" + " can only call later ones")
                 .formatted(edge.from(), edge.to(), edge.to(), edge.from()));
       }
       if (!seen.add(edge.from() + ":" + edge.to())) {
-        values.reject(EDGES, "has " + edge.from() + ":" + edge.to() + " twice; keep one");
+        values.reject(EDGES, "duplicate edge \"" + edge.from() + ":" + edge.to() + "\"; remove one");
       }
     }
   }

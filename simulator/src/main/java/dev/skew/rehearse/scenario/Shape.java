@@ -23,8 +23,11 @@ interface Shape<T> {
   /** The value's JSON Schema; {@code definitions} takes those that have a name. */
   Map<String, Object> schema(Map<String, Object> definitions);
 
-  /** What it is, in a few words for the reference. */
-  String description();
+  /** What it is, in a few words for error messages. */
+String description();
+
+/** The short form for the type column of the reference, in Markdown. */
+default String type() { return description(); }
 
   /** The shapes that it is made of, for the reference. */
   default List<Shape<?>> parts() {

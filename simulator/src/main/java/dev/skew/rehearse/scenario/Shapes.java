@@ -70,7 +70,7 @@ final class Shapes {
               : "";
       // Many are named only to those who are not told which one they meant.
       boolean isTold = !nearest.isEmpty() && labels.size() > MANY;
-      String known = isTold ? "a known name" : String.join(" or ", labels);
+      String known = isTold ? "a known name" : choices();
       place.problem(node, "must be " + known + ", got " + Nodes.kind(node) + nearest);
       return null;
     }
@@ -85,9 +85,13 @@ final class Shapes {
     }
 
     @Override
-    public String description() {
-      return values.size() > MANY ? "one of those listed below" : String.join(" or ", labels());
-    }
+    public String type() { return values.size() > MANY ? "name" : "`" + String.join("`, `", labels()) + "`"; }
+
+@Override
+public String description() {
+      return values.size() > MANY ? "one of the names in the scenario reference" : choices(); }
+
+private String choices() { return values.size() > 2 ? "one of " + String.join(", ", labels()) : String.join(" or ", labels()); }
 
     @Override
     public String write(E value) {
@@ -136,8 +140,11 @@ final class Shapes {
     }
 
     @Override
-    public String description() {
-      return "a list, each " + element.description();
+    public String type() { return "list of " + element.type(); }
+
+@Override
+public String description() {
+      return "a list, each item " + element.description();
     }
 
     @Override
@@ -160,13 +167,13 @@ final class Shapes {
       Map<String, V> values = new LinkedHashMap<>();
       for (NodeTuple tuple : mapping.getValue()) {
         if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-          place.problem(tuple.getKeyNode(), "a key must be the name of a node");
+          place.problem(tuple.getKeyNode(), "a key must be a node name");
           continue;
         }
         String name = key.getValue();
         Place own = place.child(Nodes.shorten(name));
         if (values.containsKey(name)) {
-          own.problem(key, "is there twice; keep one");
+          own.problem(key, "duplicate key; remove one");
           continue;
         }
         NodeNames.checkLater(key, own, name);
@@ -192,8 +199,11 @@ final class Shapes {
     }
 
     @Override
-    public String description() {
-      return "a map from names of nodes";
+    public String type() { return "map of node name to " + element.type(); }
+
+@Override
+public String description() {
+      return "a map keyed by node name";
     }
   }
 
@@ -218,7 +228,10 @@ final class Shapes {
     }
 
     @Override
-    public String description() {
+    public String type() { return shape.type(); }
+
+@Override
+public String description() {
       return shape.description();
     }
 

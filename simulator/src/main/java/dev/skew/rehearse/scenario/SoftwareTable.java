@@ -19,24 +19,23 @@ final class SoftwareTable {
           "interval",
           Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
           Beacons::interval,
-          "From one beacon of a node to its next; 0s for none.");
+          "Interval between a node's beacons; 0s disables them.");
   private static final Field<Beacons, Integer> FANOUT =
       Field.of(
           "fanout",
           Scalars.count(1, BeaconSettings.MAX_FANOUT),
           Beacons::fanout,
-          "How many random peers each reaches.");
+          "Random peers per beacon.");
   private static final Field<Beacons, Duration> ADOPT_WITHIN =
       Field.of(
           "adoptWithin",
           Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
           Beacons::adoptWithin,
-          "A node that hears of a newer deploy restarts with its version after a delay drawn from"
-              + " zero to this.");
+          "Maximum random delay before a node restarts on a newer deploy that it learned of" + " by gossip.");
 
   private static final ObjectShape<Beacons> BEACON_SETTINGS =
       ObjectShape.of(
-              "beacons", Beacons.OFF, "Gossip of versions and state hashes; off until it is given.")
+              "beacons", Beacons.OFF, "Gossip of software versions and state hashes (default: off).")
           .with(INTERVAL)
           .with(FANOUT)
           .with(ADOPT_WITHIN)
@@ -46,23 +45,23 @@ final class SoftwareTable {
                   new Beacons(values.get(INTERVAL), values.get(FANOUT), values.get(ADOPT_WITHIN)));
 
   private static final Field<Release, Version> VERSION =
-      Field.required("version", Scalars.version(), Release::version, "What it is called.");
+      Field.required("version", Scalars.version(), Release::version, "Version number.");
   private static final Field<Release, Hash> ROW_HASH =
       Field.of(
           "rowHash",
           Shapes.choice(Hash.values()),
           release -> Hash.of(release.rowHash()),
-          "The function that its hash trees are made with.");
+          "Hash function for Merkle trees.");
   private static final Field<Release, Integer> ENCODING =
       Field.of(
           "encoding",
           Scalars.count(1, Release.MAX_ENCODING),
           Release::encoding,
-          "In which it sends rows; it reads this one and those before.");
+          "Row encoding it sends. It reads this and all earlier encodings.");
 
   private static final ObjectShape<Release> RELEASE =
       ObjectShape.of(
-              "release", Release.plain(new Version(1, 0, 0)), "A version and what is its own.")
+              "release", Release.plain(new Version(1, 0, 0)), "A software version of the quorum store.")
           .with(VERSION)
           .with(ROW_HASH)
           .with(ENCODING)
@@ -72,14 +71,14 @@ final class SoftwareTable {
                       values.get(VERSION), values.get(ROW_HASH).hash, values.get(ENCODING)));
 
   static final Field<StoreSettings, Beacons> BEACONS =
-      Field.of("beacons", BEACON_SETTINGS, Software::beacons, "How versions spread by themselves.")
+      Field.of("beacons", BEACON_SETTINGS, Software::beacons, "Gossip of software versions and state hashes (default: off).")
           .in(StoreSettings::software);
   static final Field<StoreSettings, List<Release>> VERSIONS =
       Field.of(
               "versions",
               Shapes.list(RELEASE, 0, 100),
               Software::releases,
-              "All there are, where some differ; where none is given, any will do.")
+              "Allowed software versions. If empty, any version is allowed and all are" + " compatible.")
           .in(StoreSettings::software);
 
   /** A hash function as files name it. */
@@ -112,7 +111,7 @@ final class SoftwareTable {
     boolean isMeant = values.isGiven(FANOUT) || values.isGiven(ADOPT_WITHIN);
     if (isMeant && values.get(INTERVAL).isZero()) {
       values.reject(
-          INTERVAL, "must be given and more than 0s, such as 1s; without it there are no beacons");
+          INTERVAL, "must be set above 0s to enable beacons, such as 1s");
     }
   }
 
@@ -124,7 +123,7 @@ final class SoftwareTable {
     Set<Version> seen = new HashSet<>();
     for (Release release : values.get(VERSIONS)) {
       if (!seen.add(release.version())) {
-        values.reject(VERSIONS, "has " + release.version() + " twice; keep one");
+        values.reject(VERSIONS, "duplicate version \"" + release.version() + "\"; remove one");
       }
     }
   }

@@ -51,45 +51,45 @@ final class TimelineTable {
           "id",
           Scalars.name("a name"),
           Parts::id,
-          "Names it in the trace; its place in the file then does not matter to its chance.");
+          "Identifies the entry in the trace and names its random stream.");
   private static final Field<Parts, Window> AT =
       Field.required(
           "at",
           new WindowShape(),
           Parts::at,
-          "When it begins, from the run's start; of two instants, between which it is drawn.");
+          "Start time, or a range from which it is chosen at random.");
   private static final Field<Parts, Optional<Duration>> FOR =
       Field.of(
           "for",
           Shapes.optional(Scalars.duration(Duration.ofNanos(1), LONGEST)),
           Parts::lasting,
-          "How long it lasts; as --duration in the command.");
+          "Fault duration; same as --duration.");
   private static final Field<Parts, Optional<Duration>> EVERY =
       Field.of(
           "every",
           Shapes.optional(Scalars.duration(Duration.ofMillis(1), LONGEST)),
           Parts::every,
-          "From one beginning to the next; once where absent.");
+          "Repeat interval (default: run once).");
   private static final Field<Parts, Optional<Duration>> UNTIL =
       Field.of(
           "until",
           Shapes.optional(INSTANT),
           Parts::until,
-          "No beginning is later, from the run's start; the end of the run where absent.");
+          "Latest start of a repetition (default: end of the run). Requires every.");
   private static final Field<Parts, Optional<NodeSelector>> NODES =
       Field.of(
           "nodes",
           Shapes.optional(new SelectorShape()),
           Parts::nodes,
-          "On which nodes, for commands that are typed on a node; as --nodes in the command.");
+          "Target nodes, also for host commands such as tc; same as --nodes.");
   private static final Field<Parts, String> FAULT =
       Field.required(
-          "fault", Scalars.text(4_096), Parts::fault, "The command, as one would type it.");
+          "fault", Scalars.text(4_096), Parts::fault, "Command to run.");
   private static final Field<Parts, String> COMMENT =
-      Field.of("comment", Scalars.text(1_000), Parts::comment, "For the reader.");
+      Field.of("comment", Scalars.text(1_000), Parts::comment, "Free-form note.");
 
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("timeline-entry", TEMPLATE, "When something goes wrong, and what.")
+      ObjectShape.of("timeline-entry", TEMPLATE, "A scheduled fault or operator action.")
           .with(AT)
           .with(FAULT)
           .with(NODES)
@@ -143,7 +143,7 @@ final class TimelineTable {
     values
         .get(UNTIL)
         .filter(until -> until.compareTo(values.get(AT).to()) < 0)
-        .ifPresent(until -> values.reject(UNTIL, "must not be before at"));
+        .ifPresent(until -> values.reject(UNTIL, "must not be earlier than \"at\""));
   }
 
   private static void checkBeginning(Values values) {
@@ -178,7 +178,7 @@ final class TimelineTable {
               if (times > MOST_REPEATS) {
                 values.reject(
                     EVERY,
-                    "would come %d times, at most %d are allowed".formatted(times, MOST_REPEATS));
+                    "repeats %d times; the limit is %d".formatted(times, MOST_REPEATS));
               }
             });
   }
@@ -193,7 +193,7 @@ final class TimelineTable {
         return at == null ? null : new Window(at, at);
       }
       if (sequence.getValue().size() != 2) {
-        place.problem(node, "must be an instant, or two such as [10s, 20s]");
+        place.problem(node, "must be a time such as 30s or a range such as [10s, 20s]");
         return null;
       }
       Duration from = INSTANT.read(sequence.getValue().get(0), place.item(0), null);
@@ -222,7 +222,7 @@ final class TimelineTable {
 
     @Override
     public String description() {
-      return "an instant such as 30s, or two such as [10s, 20s]";
+      return "a time such as 30s or a range such as [10s, 20s]";
     }
   }
 
@@ -254,8 +254,11 @@ final class TimelineTable {
     }
 
     @Override
-    public String description() {
-      return "nodes such as 20%, 2, etcd-0,etcd-1, leader or 50%/role:store";
+    public String type() { return "[node selector](#node-selectors)"; }
+
+@Override
+public String description() {
+      return "a node selector such as 20%, 2, etcd-0,etcd-1, leader or 50%/role:store";
     }
 
     @Override

@@ -37,38 +37,38 @@ final class TopologyTable {
   private record Parts(List<String> regions, List<Group> groups) {}
 
   private static final Field<Group, Role> ROLE =
-      Field.required("role", Shapes.choice(Role.values()), Group::role, "What they are for.");
+      Field.required("role", Shapes.choice(Role.values()), Group::role, "Node role.");
   private static final Field<Group, Optional<String>> SERVICE =
       Field.of(
           "service",
-          Shapes.optional(Scalars.name("the name of a service")),
+          Shapes.optional(Scalars.name("a service name")),
           Group::service,
-          "Of role service: whose instances they are; it names them, as svc-order-0.");
+          "Service these nodes run; required for role service.");
   private static final Field<Group, Integer> COUNT =
       Field.of(
           "count",
           Scalars.count(1, MAX_NODES),
           Group::count,
-          "How many; they are named by role and number, as etcd-0.");
+          "Number of nodes.");
   private static final Field<Group, List<Region>> GROUP_REGIONS =
       Field.of(
               "regions",
               Shapes.list(NodeNames.REGION, 0, 100),
               Group::regions,
-              "Where they are, one after the other in turn; all regions where empty.")
+              "Regions, assigned round-robin. Empty means all regions.")
           .inheriting(values -> List.of());
   private static final Field<Group, Version> VERSION =
       Field.of(
           "version",
           Scalars.version(),
           Group::version,
-          "Of the software that they start with; chaos deploy changes it on stores.");
+          "Initial software version. `chaos deploy` changes it on store nodes.");
   private static final Field<Group, Boolean> SPARE =
       Field.of(
           "spare",
           Scalars.BOOLEAN,
           Group::spare,
-          "Of role etcd: whether they stand by until chaos raft add-member.");
+          "For role etcd: stand by until `chaos raft add-member`.");
   private static final ObjectShape<Group> GROUP =
       ObjectShape.of(
               "node-group",
@@ -98,15 +98,15 @@ final class TopologyTable {
           "regions",
           Shapes.list(Scalars.name("a name"), 1, 100),
           Parts::regions,
-          "Names of places; links between two of them have a quality of their own.");
+          "Region names.");
   private static final Field<Parts, List<Group>> GROUPS =
       Field.required(
           "nodes",
           Shapes.list(GROUP, 1, 200),
           Parts::groups,
-          "Groups of nodes, %d nodes in all at most.".formatted(MAX_NODES));
+          "Node groups, up to %d nodes in total.".formatted(MAX_NODES));
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("topology", new Parts(List.of("local"), List.of()), "Who is there and where.")
+      ObjectShape.of("topology", new Parts(List.of("local"), List.of()), "Regions and nodes.")
           .with(REGIONS)
           .with(GROUPS)
           .check(TopologyTable::refuseTwins, REGIONS)
@@ -123,7 +123,7 @@ final class TopologyTable {
     Set<String> seen = new HashSet<>();
     for (String region : values.get(REGIONS)) {
       if (!seen.add(region)) {
-        values.reject(REGIONS, "has " + region + " twice; keep one");
+        values.reject(REGIONS, "duplicate region \"" + region + "\"; remove one");
       }
     }
   }
@@ -132,11 +132,11 @@ final class TopologyTable {
     Optional<String> service = values.get(SERVICE);
     if (values.get(ROLE) != Role.SERVICE) {
       service.ifPresent(
-          name -> values.reject(SERVICE, "goes with role service only, not with this one"));
+          name -> values.reject(SERVICE, "is only valid with role service"));
       return;
     }
     if (service.isEmpty()) {
-      values.reject("needs service beside role service: whose instances they are");
+      values.reject("role service requires the key service, which names the service to run");
       return;
     }
     if (Shapes.labels(Role.values()).contains(service.get())) {
@@ -177,7 +177,7 @@ final class TopologyTable {
 
   private static void checkSpare(Values values) {
     if (values.get(SPARE) && values.get(ROLE) != Role.ETCD) {
-      values.reject(SPARE, "goes with role etcd only, not with this one");
+      values.reject(SPARE, "is only valid with role etcd");
     }
   }
 
@@ -185,7 +185,7 @@ final class TopologyTable {
     int total = total(values.get(GROUPS));
     if (total > MAX_NODES) {
       values.reject(
-          GROUPS, "has %d nodes in all, at most %d are allowed".formatted(total, MAX_NODES));
+          GROUPS, "has %d nodes in total; the limit is %d".formatted(total, MAX_NODES));
     }
   }
 
@@ -257,7 +257,10 @@ final class TopologyTable {
     }
 
     @Override
-    public String description() {
+    public String type() { return PARTS.type(); }
+
+@Override
+public String description() {
       return PARTS.description();
     }
   }

@@ -25,13 +25,13 @@ record WhereShape() implements Shape<Map<String, String>> {
       Node value = tuple.getValueNode();
       boolean single = Nodes.isText(value) || Nodes.isNumber(value) || Nodes.isBoolean(value);
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        place.problem(tuple.getKeyNode(), "a key must be the name of a field");
+        place.problem(tuple.getKeyNode(), "a key must be a field name");
       } else if (!single) {
         place
             .child(Nodes.shorten(key.getValue()))
             .problem(value, "must be a single value, got " + Nodes.kind(value));
       } else if (values.put(key.getValue(), Nodes.text(value)) != null) {
-        place.child(Nodes.shorten(key.getValue())).problem(key, "is there twice; keep one");
+        place.child(Nodes.shorten(key.getValue())).problem(key, "duplicate key; remove one");
       }
     }
     return values;
@@ -48,6 +48,6 @@ record WhereShape() implements Shape<Map<String, String>> {
 
   @Override
   public String description() {
-    return "a map from names of an event's fields to values";
+    return "a map of event fields to values";
   }
 }

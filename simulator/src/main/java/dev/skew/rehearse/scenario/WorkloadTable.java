@@ -23,15 +23,15 @@ final class WorkloadTable {
   private static final Duration LONG = Duration.ofDays(31);
 
   private static final Field<Skew.Hotspot, Double> HOT_KEYS =
-      Field.required("keys", Scalars.SHARE, Skew.Hotspot::keyShare, "Share of keys that are hot.");
+      Field.required("keys", Scalars.SHARE, Skew.Hotspot::keyShare, "Percentage of keys that are hot.");
   private static final Field<Skew.Hotspot, Double> HOT_OPERATIONS =
       Field.required(
           "operations",
           Scalars.SHARE,
           Skew.Hotspot::operationShare,
-          "Share of the operations that fall on them.");
+          "Percentage of operations on hot keys.");
   private static final ObjectShape<Skew.Hotspot> HOTSPOT =
-      ObjectShape.of("hotspot", new Skew.Hotspot(0, 0), "A few keys that take most operations.")
+      ObjectShape.of("hotspot", new Skew.Hotspot(0, 0), "A small set of keys that receives most operations.")
           .with(HOT_KEYS)
           .with(HOT_OPERATIONS)
           .make(values -> new Skew.Hotspot(values.get(HOT_KEYS), values.get(HOT_OPERATIONS)));
@@ -49,33 +49,33 @@ final class WorkloadTable {
           "prefix",
           Shapes.optional(Scalars.name("a name")),
           KeyParts::prefix,
-          "What keys begin with; key- where absent. Workloads of one prefix share keys.");
+          "Key prefix (default: key-). Workloads with the same prefix share keys.");
   private static final Field<KeyParts, Optional<String>> KEYSPACE =
       Field.of(
           "keyspace",
-          Shapes.optional(Scalars.name("the name of a keyspace")),
+          Shapes.optional(Scalars.name("a keyspace name")),
           KeyParts::keyspace,
-          "Which of the store's; the first where absent.");
+          "Quorum store keyspace (default: the first).");
   private static final Field<KeyParts, Integer> COUNT =
-      Field.of("count", Scalars.count(1, 1_000_000), KeyParts::count, "How many keys.");
+      Field.of("count", Scalars.count(1, 1_000_000), KeyParts::count, "Number of keys.");
   private static final Field<KeyParts, Optional<Double>> ZIPF =
       Field.of(
           "zipf",
           Shapes.optional(Scalars.number(0, 10)),
           KeyParts::zipf,
-          "Exponent of the keys' popularity, 0.99 as YCSB has it; all alike where absent.");
+          "Zipf exponent of key popularity; YCSB uses 0.99 (default: uniform).");
   private static final Field<KeyParts, Optional<Skew.Hotspot>> HOTSPOT_OF =
       Field.of(
           "hotspot",
           Shapes.optional(HOTSPOT),
           KeyParts::hotspot,
-          "A few keys that take most operations.");
+          "Hot keys. Excludes zipf.");
   private static final ObjectShape<KeyParts> KEYS =
       ObjectShape.of(
               "keys",
               new KeyParts(
                   Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.empty()),
-              "Which keys a workload touches.")
+              "Key set and distribution.")
           .with(PREFIX)
           .with(KEYSPACE)
           .with(COUNT)
@@ -98,11 +98,11 @@ final class WorkloadTable {
 
   static {
     read(Consistency.LINEARIZABLE, "Reads that reflect every acknowledged write (consensus).");
-    read(Consistency.SERIALIZABLE, "Reads of what the asked node has applied (consensus).");
-    read(Consistency.QUORUM, "Reads of the keyspace's read quorum (store).");
-    read(Consistency.ONE, "Reads of one replica (store, replicas).");
-    read(Consistency.ALL, "Reads of every replica (store).");
-    read(Consistency.PLAIN, "Requests that change nothing (services).");
+    read(Consistency.SERIALIZABLE, "Local reads, which may be stale (consensus).");
+    read(Consistency.QUORUM, "Reads from a read quorum (store).");
+    read(Consistency.ONE, "Reads from one replica (store, replicas).");
+    read(Consistency.ALL, "Reads from all replicas (store).");
+    read(Consistency.PLAIN, "Read-only requests (services).");
   }
 
   private static final Field<Mix, Double> WRITE =
@@ -112,11 +112,11 @@ final class WorkloadTable {
           "compareAndSet",
           WEIGHT,
           Mix::compareAndSet,
-          "Writes that expect the value seen last (consensus).");
+          "Writes conditional on the last value seen (consensus).");
   private static final Field<Mix, Double> DELETE =
-      Field.of("delete", WEIGHT, Mix::delete, "Removals.");
+      Field.of("delete", WEIGHT, Mix::delete, "Deletes (consensus, store, replicas).");
   private static final Field<Mix, Double> TRANSACTION =
-      Field.of("transaction", WEIGHT, Mix::transaction, "Writes of two keys at once (consensus).");
+      Field.of("transaction", WEIGHT, Mix::transaction, "Atomic writes of two keys (consensus).");
   private static final ObjectShape<Mix> MIX = mix();
 
   private static final Field<Requests, Duration> TIMEOUT =
@@ -124,15 +124,15 @@ final class WorkloadTable {
           "timeout",
           Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1)),
           Requests::timeout,
-          "After which a client gives an attempt up.");
+          "Timeout per attempt.");
   private static final Field<Requests, Integer> RETRIES =
-      Field.of("retries", Scalars.count(0, 20), Requests::retries, "After a failure or a timeout.");
+      Field.of("retries", Scalars.count(0, 20), Requests::retries, "Retries after a failure or timeout.");
   private static final Field<Requests, Duration> BACKOFF =
       Field.of(
           "backoff",
           Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
           Requests::backoff,
-          "Before the first retry, doubled before each further one.");
+          "Delay before the first retry. Doubles with each retry.");
   private static final Field<Requests, Long> VALUE_SIZE =
       Field.of(
           "valueSize", Scalars.size(0, 16 << 20), Requests::valueBytes, "Size of a written value.");
@@ -141,9 +141,9 @@ final class WorkloadTable {
           "critical",
           Scalars.SHARE,
           Requests::critical,
-          "Share of the operations that matter most.");
+          "Percentage of operations marked critical.");
   private static final ObjectShape<Requests> REQUESTS =
-      ObjectShape.of("requests", Requests.DEFAULT, "How a client treats each of its requests.")
+      ObjectShape.of("requests", Requests.DEFAULT, "Client request settings.")
           .with(TIMEOUT)
           .with(RETRIES)
           .with(BACKOFF)
@@ -191,68 +191,66 @@ final class WorkloadTable {
           Optional.empty());
 
   private static final Field<Parts, String> NAME =
-      Field.required("name", Scalars.name("a name"), Parts::name, "Unique within the scenario.");
+      Field.required("name", Scalars.name("a name"), Parts::name, "Unique workload name.");
   private static final Field<Parts, Target> TARGET =
-      Field.required("target", Shapes.choice(Target.values()), Parts::target, "Whom it asks.");
+      Field.required("target", Shapes.choice(Target.values()), Parts::target, "System that receives the load.");
   private static final Field<Parts, Optional<Region>> REGION =
       Field.of(
           "region",
           Shapes.optional(NodeNames.REGION),
           Parts::region,
-          "Only clients of this region take part; all where absent.");
+          "Use only clients in this region (default: all).");
   private static final Field<Parts, Optional<Arrival.Open>> OPEN_OF =
       Field.of(
           "open",
           Shapes.optional(ArrivalTable.OPEN),
           Parts::open,
-          "Operations begin whenever it is time.");
+          "Open-loop load at a given rate.");
   private static final Field<Parts, Optional<Arrival.Closed>> CLOSED_OF =
       Field.of(
           "closed",
           Shapes.optional(ArrivalTable.CLOSED),
           Parts::closed,
-          "Operations begin when the last one is answered.");
+          "Closed-loop load from a fixed number of sessions.");
   private static final Field<Parts, KeyParts> KEYS_OF =
-      Field.of("keys", KEYS, Parts::keys, "Which keys.");
+      Field.of("keys", KEYS, Parts::keys, "Key set and distribution.");
   private static final Field<Parts, Mix> MIX_OF =
-      Field.required("mix", MIX, Parts::mix, "What is asked, as weights.");
+      Field.required("mix", MIX, Parts::mix, "Operation mix.");
   private static final Field<Parts, Boolean> CARRY_CONTEXT =
       Field.of(
           "carryContext",
           Scalars.BOOLEAN,
           Parts::carryContext,
-          "Whether a session hands in what it has seen with each request.");
+          "Send the session's causal context with each request.");
   private static final Field<Parts, Boolean> WAIT_FOR_POSITION =
       Field.of(
           "waitForPosition",
           Scalars.BOOLEAN,
           Parts::waitForPosition,
-          "Whether a session's reads wait until the replica has what the session has seen"
-              + " (WAIT_FOR_EXECUTED_GTID_SET; replicas).");
+          "For replicas: delay reads until the replica reaches the session's position" + " (WAIT_FOR_EXECUTED_GTID_SET).");
   private static final Field<Parts, Route> ROUTE =
       Field.of(
           "route",
           new RouteShape(),
           Parts::route,
-          "Which node a client asks; of replicas, which it reads from: the primary is the leader"
-              + " and takes the writes.");
+          "Request routing. For replicas it applies to reads only, and leader means the" + " primary.");
   private static final Field<Parts, Requests> REQUESTS_OF =
-      Field.of("requests", REQUESTS, Parts::requests, "How a client treats its requests.");
+      Field.of("requests", REQUESTS, Parts::requests, "Client request settings.");
   private static final Field<Parts, Duration> START =
       Field.of(
           "start",
           Scalars.duration(Duration.ZERO, LONG),
           Parts::start,
-          "When it begins, from the run's start.");
+          "Start time.");
   private static final Field<Parts, Optional<Duration>> STOP =
       Field.of(
           "stop",
           Shapes.optional(Scalars.duration(Duration.ofNanos(1), LONG)),
           Parts::stop,
-          "When it ends, from the run's start; never where absent.");
+          "Stop time (default: end of the run).");
 
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("workload", TEMPLATE, "What one kind of clients does.")
+      ObjectShape.of("workload", TEMPLATE, "A stream of client operations. Set either open or closed.")
           .with(NAME)
           .with(TARGET)
           .with(REGION)
@@ -287,7 +285,7 @@ final class WorkloadTable {
 
   private static ObjectShape<Mix> mix() {
     ObjectShape.Builder<Mix> builder =
-        ObjectShape.of("mix", NOTHING, "Weights of operations: only their ratio counts.");
+        ObjectShape.of("mix", NOTHING, "Relative weights of operation types. Parentheses list the targets that support a" + " type.");
     READS.values().forEach(builder::with);
     return builder
         .with(WRITE)
@@ -322,13 +320,13 @@ final class WorkloadTable {
 
   private static void checkMix(Values values) {
     if (!(mix(values).total() > 0)) {
-      values.reject("needs at least one weight above 0, such as write: 1");
+      values.reject("requires at least one weight above 0, such as write: 1");
     }
   }
 
   private static void checkKeys(Values values) {
     if (values.get(ZIPF).isPresent() && values.get(HOTSPOT_OF).isPresent()) {
-      values.reject(HOTSPOT_OF, "and zipf are two kinds of skew; give one");
+      values.reject(HOTSPOT_OF, "cannot be combined with zipf; remove one");
     }
   }
 
@@ -378,20 +376,20 @@ final class WorkloadTable {
     values
         .get(STOP)
         .filter(stop -> stop.compareTo(values.get(START)) <= 0)
-        .ifPresent(stop -> values.reject(STOP, "must be later than its start"));
+        .ifPresent(stop -> values.reject(STOP, "must be later than start"));
   }
 
   private static void checkRoute(Values values) {
     Target target = values.get(TARGET);
     boolean led = target == Target.CONSENSUS || target == Target.REPLICAS;
     if (!led && values.get(ROUTE).way() == Way.LEADER) {
-      values.reject(ROUTE, "cannot be leader: target %s has none".formatted(target.label()));
+      values.reject(ROUTE, "cannot be leader: target %s has no leader".formatted(target.label()));
     }
   }
 
   private static void checkKeyCount(Values values) {
     if (values.get(MIX_OF).transaction() > 0 && values.get(KEYS_OF).count() < 2) {
-      values.reject(KEYS_OF, "needs a count of at least 2 for transactions over two keys");
+      values.reject(KEYS_OF, "requires a count of at least 2, because a transaction writes two keys");
     }
   }
 
@@ -403,7 +401,7 @@ final class WorkloadTable {
       if (!fitting.contains(consistency)) {
         values.reject(
             MIX_OF,
-            "asks the %s for %s reads; it has %s"
+            "target %s does not support %s reads; expected one of %s"
                 .formatted(
                     target.label(),
                     consistency.label(),
@@ -413,16 +411,16 @@ final class WorkloadTable {
     if (target != Target.CONSENSUS && mix.compareAndSet() + mix.transaction() > 0) {
       values.reject(
           MIX_OF,
-          "asks the %s for compareAndSet or transaction; it has neither".formatted(target.label()));
+          "target %s does not support compareAndSet or transaction".formatted(target.label()));
     }
     if (target == Target.SERVICES && mix.delete() > 0) {
-      values.reject(MIX_OF, "asks the services to delete; they know read and write");
+      values.reject(MIX_OF, "target services does not support delete; use read or write");
     }
   }
 
   private static void checkWait(Values values) {
     if (values.get(WAIT_FOR_POSITION) && values.get(TARGET) != Target.REPLICAS) {
-      values.reject(WAIT_FOR_POSITION, "is for target replicas; the others have no position");
+      values.reject(WAIT_FOR_POSITION, "is only valid with target replicas");
     }
   }
 
@@ -434,10 +432,10 @@ final class WorkloadTable {
               Topology.Role asked = values.get(TARGET).role();
               if (names.certain() && names.count(asked) == 0) {
                 values.reject(
-                    TARGET, "needs nodes of role " + asked.label() + ", the topology has none");
+                    TARGET, "requires nodes of role " + asked.label() + "; add them to topology.nodes");
               }
               if (names.certain() && names.count(Topology.Role.CLIENT) == 0) {
-                values.reject("needs nodes of role client, the topology has none");
+                values.reject("requires nodes of role client; add them to topology.nodes");
               }
             });
   }
@@ -445,7 +443,7 @@ final class WorkloadTable {
   private static void checkKeyspace(Values values) {
     Optional<String> keyspace = values.get(KEYS_OF).keyspace();
     if (keyspace.isPresent() && values.get(TARGET) != Target.STORE) {
-      values.reject(KEYS_OF, "has a keyspace, which only the store has");
+      values.reject(KEYS_OF, "keyspace is only valid with target store");
     } else if (keyspace.isPresent()) {
       Place place = values.place().child(KEYS_OF.key());
       place.later(
