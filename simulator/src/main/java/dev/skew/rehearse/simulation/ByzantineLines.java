@@ -25,14 +25,14 @@ final class ByzantineLines {
       return once(
           "lie of " + lie.node(),
           Level.FAULT,
-          "%s sent %s its first Byzantine response: %s for key %s"
+          "%s sent %s its first Byzantine response (%s) for %s"
               .formatted(lie.node(), lie.peer(), lie.what(), lie.key()));
     }
     if (event instanceof Accused accused) {
       return once(
           accused.node() + " accuses " + accused.peer(),
           Level.NOTE,
-          "%s accused %s of a Byzantine response for key %s"
+          "%s accused %s of a Byzantine response for %s"
               .formatted(accused.node(), accused.peer(), accused.key()));
     }
     if (event instanceof QuarantineDecided decided) {

@@ -6,11 +6,13 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Edge;
 import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.check.Verdict;
 import dev.skew.world.workload.Invocation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ final class ExpectationJudge {
   private final Verdicts verdicts;
   private final Workload.@Nullable Target target;
   private final String clients;
+  private final List<Workload> workloads;
   private final long startNanos;
   private final long endNanos;
   private Meter before = atNanos -> 0;
@@ -50,6 +53,7 @@ final class ExpectationJudge {
     this.expectation = expectation;
     this.meter = meter;
     this.verdicts = verdicts;
+    this.workloads = scenario.workloads();
     this.target = scenario.targetOf(expectation.workload());
     this.clients = expectation.workload() == null ? "" : expectation.workload() + "-";
     long endOfRunNanos = scenario.duration().toNanos();
@@ -154,10 +158,7 @@ final class ExpectationJudge {
     if (expectation.probe() instanceof Probe.OfInvariant probe) {
       boolean isCut = stoppedNanos < endNanos && verdicts.checked(probe.invariant(), target) == 0;
       return new Report.ExpectationResult(
-          what,
-          isMet(probe),
-          verdicts.detail(probe.invariant(), target),
-          isCut ? Report.Scope.NO_SEED : scope);
+          what, isMet(probe), evidence(probe.invariant()), isCut ? Report.Scope.NO_SEED : scope);
     }
     if (stopped && stoppedNanos < endNanos) {
       return new Report.ExpectationResult(
@@ -187,6 +188,43 @@ final class ExpectationJudge {
     String detail =
         Double.isNaN(shown) ? meter.excuse() : (open ? "so far " : "was ") + show(shown);
     return new Report.ExpectationResult(what, met, detail, open ? Report.Scope.NO_SEED : scope);
+  }
+
+  /** Measures count the violations of all targets, so an invariant that holds states its scope. */
+  private String evidence(Invariant invariant) {
+    long checked = verdicts.checked(invariant, target);
+    if (target == null || checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
+      return verdicts.detail(invariant, target);
+    }
+    String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
+    List<String> elsewhere = new ArrayList<>();
+    long total = 0;
+    for (Workload.Target other : Workload.Target.values()) {
+      long count = verdicts.violations(invariant, other);
+      if (count > 0) {
+        elsewhere.add(Sentences.count(count, "violation") + " in " + place(other));
+        total += count;
+      }
+    }
+    return total == 0
+        ? holds
+        : "%s; %s %s outside this expectation"
+            .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
+  }
+  /** A target with its workloads, as {@code etcd (workload config)}. */
+
+  private String place(Workload.Target other) {
+    String system =
+        switch (other) {
+          case CONSENSUS -> "etcd";
+          case STORE -> "the quorum store";
+          case REPLICAS -> "MySQL";
+          case SERVICES -> "the services";
+        };
+    List<String> names =
+        workloads.stream().filter(each -> each.target() == other).map(Workload::name).toList();
+    String noun = names.size() == 1 ? "workload" : "workloads";
+    return names.isEmpty() ? system : system + " (" + noun + " " + String.join(", ", names) + ")";
   }
 
   private String undecided() {

@@ -11,8 +11,8 @@ import java.util.Locale;
 public final class Sentences {
 
   private Sentences() {}
-  /** A number with its noun: {@code 1 conflict}, {@code 1,200 conflicts}. */
 
+  /** A number with its noun: {@code 1 conflict}, {@code 1,200 conflicts}. */
   static String count(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
@@ -97,7 +97,7 @@ public final class Sentences {
     boolean whole = span.start().isZero() && span.end() == null;
     switch (span.edge()) {
       case END -> {}
-      case ANY -> sentence.append(" at least once");
+      case ANY -> sentence.append(" at some point");
       case ALWAYS -> sentence.append(" at all times");
     }
     if (!whole) {

@@ -118,7 +118,7 @@ final class TimelineWriter {
   }
 
   private static String disagreement(StoreEvent.StateHashDiffered differed) {
-    return "first hash mismatch on identical rows: %s runs %s, %s runs %s"
+    return "first state hash mismatch: %s (%s) and %s (%s)"
         .formatted(differed.node(), differed.own(), differed.peer(), differed.theirs());
   }
 

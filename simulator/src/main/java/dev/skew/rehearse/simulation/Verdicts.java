@@ -31,7 +31,12 @@ final class Verdicts {
     return sum;
   }
 
+  /** How often an invariant was violated on one target. */
+  long violations(Invariant invariant, Workload.Target target) {
+    return reports(invariant.label(), target).stream().mapToLong(CheckReport::violationCount).sum();
+  }
   /** A measure of the checkers of a name, added up; 0 where none takes it. */
+
   double measure(String checker, String name) {
     double sum = 0;
     for (CheckReport report : reports(checker)) {
@@ -100,7 +105,7 @@ final class Verdicts {
       }
     }
     long checked = checked(invariant, target);
-    return checked == 0 ? "nothing to check" : "holds, " + checked + " checked";
+    return checked == 0 ? "nothing to check" : "holds (" + checked + " checked)";
   }
 
   /** How much was looked at for an invariant. */

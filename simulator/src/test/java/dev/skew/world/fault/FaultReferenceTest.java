@@ -17,12 +17,47 @@ class FaultReferenceTest {
 
   private static final String HEAD =
       """
-      # Faults
+      # Faults and operator actions
 
-      The commands of a scenario's timeline, as `--help` behind each prints them. How to put them
-      into a scenario, which nodes they choose and which commands of a node's own shell are
-      understood beside them stands in [scenarios/README.md](../scenarios/README.md). Nothing is
-      executed on your machine; everything is interpreted.
+      `chaos` commands inject faults and perform operator actions. Use them in a
+      [scenario timeline](../scenarios/README.md), in the [shell](shell.md) or
+      [over HTTP](http.md). They affect only the simulation; nothing runs on your machine.
+
+      ```yaml
+      timeline:
+        - { at: 30s, fault: chaos network partition --nodes leader --duration 1m }
+        - { at: 2m, fault: chaos time jump --by +5m --nodes 20% }
+      ```
+
+      A command that cannot be applied, such as one that selects the leader when there is none,
+      is refused. The run continues and its timeline shows the reason.
+
+      ## Selecting nodes
+
+      | `NODES` | Selects |
+      | --- | --- |
+      | `40%`, `2` | A percentage or number of random nodes, spread proportionally over roles |
+      | `etcd-0,etcd-1` | The named nodes |
+      | `leader` | The Raft leader at the time of the command |
+      | `follower`, `followers` | One random follower, or all followers |
+      | `minority`, `majority` | The largest minority or smallest majority of each role |
+      | `all` | All servers |
+      | `role:store`, `region:eu-west` | All nodes of a role or region |
+      | `50%/role:store` | A selection within a role or region |
+      | `rest` | All other nodes (`--peers` only) |
+
+      `--nodes` selects clients only by name or role.
+
+      ## Values
+
+      | Label | Examples |
+      | --- | --- |
+      | `DURATION` | `250ms`, `10s`, `5m`, `2h`, `1d` |
+      | `+-DURATION` | `+30s`, `-5m` |
+      | `FRACTION` | `10%`, `0.1` |
+      | `BANDWIDTH` | `512kbit`, `10Mbit`, `1Gbit` |
+
+      The remaining sections show the `--help` output of each command.
       """;
 
   @Test
