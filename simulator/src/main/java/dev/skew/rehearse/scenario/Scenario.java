@@ -72,6 +72,31 @@ public record Scenario(
         Model.DEFAULT);
   }
 
+  /**
+   * The same history at a lower cost, for callers that ignore the verdict. Expectations of
+   * invariants remain, because they decide whether a violation stops the run.
+   */
+  public Scenario withoutMeasuredExpectations() {
+    List<Expectation> invariants =
+        expect.stream()
+            .filter(each -> each.probe() instanceof Expectation.Probe.OfInvariant)
+            .toList();
+    return new Scenario(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        invariants,
+        drill,
+        model);
+  }
+
   /** Whom a workload asks; null for the null name, which stands for all workloads. */
   public Workload.@Nullable Target targetOf(@Nullable String workload) {
     for (Workload candidate : workloads) {

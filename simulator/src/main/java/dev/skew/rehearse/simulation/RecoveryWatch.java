@@ -28,6 +28,7 @@ final class RecoveryWatch {
   private final Set<NodeId> served = new HashSet<>();
   private final RecoveryTime health = new RecoveryTime();
   private final RecoveryTime convergence = new RecoveryTime();
+  private @Nullable String divergentKey;
   private boolean helped;
   private boolean asked;
   private boolean answered; // since a fault began or ended
@@ -81,12 +82,24 @@ final class RecoveryWatch {
       return;
     }
     StoreObservation store = cluster.store();
-    if (store == null || StoreMeters.divergentKeys(store) == 0) {
+    if (store == null || isConverged(store)) {
       convergence.onWell(atNanos);
       if (isLed(cluster.consensus()) && isServed() && isReplicated(atNanos)) {
         health.onWell(atNanos);
       }
     }
+  }
+
+  /** The key that differed a second ago usually still does, which saves a scan of all keys. */
+  private boolean isConverged(StoreObservation store) {
+    if (divergentKey == null || !StoreMeters.isDivergent(store, divergentKey)) {
+      divergentKey =
+          store.keys().stream()
+              .filter(key -> StoreMeters.isDivergent(store, key))
+              .findFirst()
+              .orElse(null);
+    }
+    return divergentKey == null;
   }
 
   /** The longest time until all was well again, in seconds; infinite while it is not. */

@@ -76,7 +76,7 @@ public final class Main {
             terminalColumns());
     Services services =
         new Services(
-            Wiring.runner(),
+            Preloader.before(Wiring.runner(), arguments),
             Wiring::parse,
             Wiring::study,
             version(),

@@ -144,11 +144,11 @@ final class TextResults implements Results {
       return;
     }
     out.println();
-    out.printf("Alerts%n  %11s%11s%11s%n", "pending", "firing", "ended");
+    out.printf("Alerts%n  %11s %11s %11s%n", "pending", "firing", "ended");
     for (AlertEpisode each : alerts.episodes()) {
       OptionalLong fired = each.firedAtMillis();
       out.printf(
-          "  %11s%11s%11s  %-5s %s%s%n",
+          "  %11s %11s %11s  %-5s %s%s%n",
           Words.clock(alerts.nanosAt(each.activeAtMillis())),
           clock(alerts, fired),
           clock(alerts, each.endedAtMillis()),

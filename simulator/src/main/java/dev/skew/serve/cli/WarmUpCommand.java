@@ -44,6 +44,12 @@ final class WarmUpCommand implements Callable<Integer> {
     for (OutputFormat format : OutputFormat.values()) {
       format.results(console, "").single(run);
     }
+    String name = scenario.toString();
+    Console terminal =
+        new Console(console.in(), console.out(), console.err(), true, true, false, 80);
+    new Main(services, terminal).run("run", name, "--until", "150s");
+    new Main(services, console)
+        .run("query", "sum by (job) (up)", "--scenario", name, "--at", "16s");
     serve(file.text());
     return ExitCode.MET;
   }

@@ -46,6 +46,18 @@ final class WhichRun {
     return whole.until(OptionalLong.of(at.nanos()));
   }
 
+  /** Like {@link #live}, for commands that need only telemetry. Returns the end time of the run. */
+  static long observe(
+      RunRequest request, RunListener listener, Services services, Console console) {
+    RunRequest unmeasured =
+        new RunRequest(
+            request.scenario().withoutMeasuredExpectations(),
+            request.seed(),
+            request.commands(),
+            request.untilNanos());
+    return live(unmeasured, listener, services, console).virtualNanos();
+  }
+
   /** Lives through a run while somebody listens, and shows how far it is. */
   static Report live(RunRequest request, RunListener listener, Services services, Console console) {
     long endNanos = request.untilNanos().orElse(request.scenario().duration().toNanos());

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types every {@code ./skew} line that stands in a {@code console} block of a document, in the
- * order of the documents. What they write goes to another folder, and of a sweep or a search two
- * runs are enough. Each command must give its {@link ExpectedResult}.
+ * Types every {@code skew} line that stands in a {@code console} block of a document, in the order
+ * of the documents. What they write goes to another folder, and of a sweep or a search two runs are
+ * enough. Each command must give its {@link ExpectedResult}.
  */
 class DocumentedCommandsTest {
 
@@ -51,7 +51,7 @@ class DocumentedCommandsTest {
 
   @Test
   void thereAreDocumentedCommands() throws IOException {
-    assertThat(commands(root().resolve("README.md"))).hasSizeGreaterThan(5);
+    assertThat(commands(root().resolve("docs/running.md"))).hasSizeGreaterThan(5);
   }
 
   @Test
