@@ -20,7 +20,13 @@ final class ClockSkew implements Dashboard {
   static final String LARGEST = "max(abs(" + NOW + "))";
   static final String LARGEST_OF_DAY = ofDay(LARGEST);
 
-  private static final String DRIFT = "deriv(node_time_seconds[2m]) - 1";
+  /** The clock's rate between consecutive scrapes. */
+  private static final String RATES = "deriv(node_time_seconds[30s])[2m:15s]";
+
+  /** A step distorts one rate, which the median of three or more ignores; drift shifts them all. */
+  private static final String DRIFT =
+      "quantile_over_time(0.5, %1$s) - 1 and count_over_time(%1$s) >= 3".formatted(RATES);
+
   private static final String SYNCHRONIZED = "node_timex_sync_status";
 
   static final Limits OFFSETS = Limits.awayFromZero(0.1, 0.2, 0.5);

@@ -54,6 +54,9 @@ public final class Dashboards {
       }
     }
     throw new IllegalArgumentException(
-        "unknown dashboard \"" + name + "\"; expected one of " + String.join(", ", titles().keySet()));
+        "unknown dashboard \""
+            + name
+            + "\"; expected one of "
+            + String.join(", ", titles().keySet()));
   }
 }

@@ -34,6 +34,13 @@ final class MessageFlow implements Dashboard {
       "clamp_min(1 - sum(increase(messages_received_total[1h]))"
           + " / sum(increase(messages_sent_total[1h])), 0)";
 
+  /** Responses after the client's timeout, which are in no bucket. */
+  private static final String LATE =
+      """
+      sum(clamp_min(increase(messages_received_total[1h])
+        - increase(http_request_duration_seconds_count[1h]), 0))
+      / sum(increase(messages_sent_total[1h]))""";
+
   static final Limits LOSS = Limits.above(0.001, 0.01);
 
   @Override
@@ -84,6 +91,10 @@ final class MessageFlow implements Dashboard {
       if (share > 0 && !bucket.getKey().isInfinite()) {
         rows.add(new Row(upTo(bucket.getKey()), figure.withValue(share)));
       }
+    }
+    Figure late = readings.figure(Unit.SHARE, Limits.NONE, LATE);
+    if (late.value() > 0) {
+      rows.add(new Row("late", late));
     }
     rows.add(new Row("never", readings.figure(Unit.SHARE, LOSS, NEVER)));
     return rows;

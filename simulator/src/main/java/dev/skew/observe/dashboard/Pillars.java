@@ -35,9 +35,12 @@ final class Pillars implements Dashboard {
         Panel.figures(
             "Message Reality",
             "loss below 0.1 %",
-            new Row("p99 latency", readings.figure(Unit.SECONDS, Limits.NONE, MessageFlow.P99_ANYWHERE)),
             new Row(
-                "message loss", readings.figure(Unit.SHARE, MessageFlow.LOSS, MessageFlow.LOST_ANYWHERE))),
+                "p99 latency",
+                readings.figure(Unit.SECONDS, Limits.NONE, MessageFlow.P99_ANYWHERE)),
+            new Row(
+                "message loss",
+                readings.figure(Unit.SHARE, MessageFlow.LOSS, MessageFlow.LOST_ANYWHERE))),
         Panel.figures(
             "Ordering Verification",
             "at most one leader",

@@ -16,6 +16,13 @@ import java.util.function.Function;
 
 /** Asks for the figures of a dashboard at its instant. */
 final class Readings {
+  /** Stored runs keep their figures under the queries of the release that stored them. */
+  private static final Map<String, String> FORMER_QUERIES =
+      Map.of(
+          TruthHealth.STALENESS,
+          "max(mysql_slave_lag_seconds)",
+          TruthAudit.HELD_FOR_DOWN,
+          "max(store_down_members) or vector(0)");
 
   private final Function<String, PromqlResult> source;
 
@@ -30,7 +37,11 @@ final class Readings {
   /** Figures that were asked for before, by their queries. */
   static Readings recalled(Map<String, Double> figures) {
     return new Readings(
-        query -> new PromqlResult.Scalar(0, figures.getOrDefault(query, Double.NaN)));
+        query -> {
+          String key =
+              figures.containsKey(query) ? query : FORMER_QUERIES.getOrDefault(query, query);
+          return new PromqlResult.Scalar(0, figures.getOrDefault(key, Double.NaN));
+        });
   }
 
   /** The one number that a query gives, NaN where it gives none. */

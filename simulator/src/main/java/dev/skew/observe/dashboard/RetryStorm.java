@@ -64,6 +64,15 @@ final class RetryStorm implements Dashboard {
     return labels.get("layer");
   }
 
+  private static String state(Map<String, Figure> states, String breaker) {
+    for (String state : List.of("open", "half_open", "disabled")) {
+      if (states.containsKey(breaker + " " + state)) {
+        return state.replace('_', '-');
+      }
+    }
+    return "closed";
+  }
+
   private static List<Row> breakers(Readings readings) {
     Map<String, Figure> states =
         readings.figures(
@@ -76,10 +85,8 @@ final class RetryStorm implements Dashboard {
         .figures(labels -> labels.get("name"), Unit.SHARE, Limits.NONE, FAILURES)
         .forEach(
             (name, failures) -> {
-              boolean isOpen = states.containsKey(name + " open");
-              boolean isOff = states.containsKey(name + " disabled");
-              boolean shouldOpen = !isOpen && failures.value() >= OPENS_AT;
-              String state = isOpen ? "open" : isOff ? "disabled" : "closed";
+              String state = state(states, name);
+              boolean shouldOpen = !state.endsWith("open") && failures.value() >= OPENS_AT;
               Severity severity = shouldOpen ? Severity.ALERT : Severity.OK;
               double share = failures.value() < 0 ? Double.NaN : failures.value(); // too few calls
               rows.add(

@@ -39,20 +39,18 @@ final class Standup implements Dashboard {
             new Row(
                 "24h max",
                 readings.figure(Unit.SECONDS, ClockSkew.OFFSETS, ClockSkew.LARGEST_OF_DAY)),
-            new Row(
-                "increase over 1h min",
-                readings.figure(Unit.SECONDS, GROWTH, SKEW_TREND))),
+            new Row("increase over 1h min", readings.figure(Unit.SECONDS, GROWTH, SKEW_TREND))),
         Panel.figures(
             "How many timeout-retry loops yesterday?",
             "no retry storms",
             new Row("retries (24h)", readings.figure(Unit.COUNT, Limits.NONE, LOOPS)),
-            new Row(
-                "successful", readings.figure(Unit.SHARE, Limits.warnBelow(0.9), LOOPS_MENDED)),
+            new Row("successful", readings.figure(Unit.SHARE, Limits.warnBelow(0.9), LOOPS_MENDED)),
             new Row("storms", readings.figure(Unit.COUNT, Limits.above(0, 2), STORMS))),
         Panel.figures(
             "Any concurrent writes to same entity?",
             "no manual merges",
-            new Row("conflicts (24h)", readings.figure(Unit.COUNT, Limits.NONE, TruthHealth.CONFLICTS)),
+            new Row(
+                "conflicts (24h)", readings.figure(Unit.COUNT, Limits.NONE, TruthHealth.CONFLICTS)),
             new Row(
                 "manual merges needed",
                 readings.figure(Unit.COUNT, Limits.above(0, 10), TruthHealth.MANUAL))));

@@ -11,15 +11,16 @@ final class Timeouts implements Dashboard {
   private static final String SENT =
       "sum by (service, destination) (increase(messages_sent_total[1h]))";
 
-  /** What came back in time, of all that was sent. */
-  private static final String IN_TIME =
-      "clamp_max(sum by (service, destination) (increase(messages_received_total[1h])) / "
-          + SENT
-          + ", 1)";
+  /** Responses, capped by the attempts that did not time out: a late response is received too. */
+  private static final String WITHIN_TIMEOUT =
+      """
+      (%1$s(increase(messages_sent_total[1h]) - increase(request_timeouts_total[1h]))
+        < %1$s(increase(messages_received_total[1h]))
+        or %1$s(increase(messages_received_total[1h])))
+      / %1$s(increase(messages_sent_total[1h]))""";
 
-  static final String IN_TIME_ANYWHERE =
-      "clamp_max(sum(increase(messages_received_total[1h]))"
-          + " / sum(increase(messages_sent_total[1h])), 1)";
+  private static final String IN_TIME = inTime("sum by (service, destination) ");
+  static final String IN_TIME_ANYWHERE = inTime("sum");
 
   private static final String CONFIGURED =
       "max by (service, destination) (request_timeout_seconds)";
@@ -69,6 +70,10 @@ final class Timeouts implements Dashboard {
         Panel.table("Timeout Ladder", List.of("configured", "recommended"), ladder(readings)));
   }
 
+  private static String inTime(String sum) {
+    return "clamp(" + WITHIN_TIMEOUT.formatted(sum) + ", 0, 1)";
+  }
+
   private static List<Row> ladder(Readings readings) {
     Map<String, Figure> configured =
         readings.figures(Timeouts::path, Unit.SECONDS, Limits.NONE, CONFIGURED);
@@ -89,13 +94,13 @@ final class Timeouts implements Dashboard {
     if (ratio < 1) {
       Severity severity = ratio < 0.5 ? Severity.ALERT : Severity.WARN;
       return new Row(
-          path, List.of(timeout.with(severity), optimal), "too short: causes premature timeouts and retries");
+          path,
+          List.of(timeout.with(severity), optimal),
+          "too short: causes premature timeouts and retries");
     }
     if (ratio > WASTE) {
       return new Row(
-          path,
-          List.of(timeout.with(Severity.OK), optimal),
-          "too long: delays failure detection");
+          path, List.of(timeout.with(Severity.OK), optimal), "too long: delays failure detection");
     }
     return new Row(path, List.of(timeout.with(Severity.OK), optimal), "");
   }

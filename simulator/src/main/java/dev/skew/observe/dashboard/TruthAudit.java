@@ -6,9 +6,14 @@ import java.util.List;
 final class TruthAudit implements Dashboard {
 
   private static final String WITHOUT_LEADER = "count(etcd_server_has_leader == 0) or vector(0)";
-  private static final String HELD_FOR_DOWN = "max(store_down_members) or vector(0)";
+
+  /** A quarantined node is marked down too, but it is not partitioned. */
+  static final String HELD_FOR_DOWN =
+      """
+      max(store_down_members - count without (node) (quarantined_node) or store_down_members)
+      or vector(0)""";
+
   private static final String MORE_VERSIONS = TruthHealth.VERSIONS + " - 1";
-  private static final String STALENESS = "max(mysql_slave_lag_seconds)";
   private static final String BACKLOG = "max(conflict_backlog)";
 
   private static final Limits NOT_ONE = Limits.above(0, 0);
@@ -30,7 +35,8 @@ final class TruthAudit implements Dashboard {
             "Any partitioned nodes?",
             "0",
             new Row(
-                "etcd members without a leader", readings.figure(Unit.COUNT, NOT_ONE, WITHOUT_LEADER)),
+                "etcd members without a leader",
+                readings.figure(Unit.COUNT, NOT_ONE, WITHOUT_LEADER)),
             new Row(
                 "store nodes marked down by a peer",
                 readings.figure(Unit.COUNT, NOT_ONE, HELD_FOR_DOWN))),
@@ -43,7 +49,9 @@ final class TruthAudit implements Dashboard {
         Panel.figures(
             "Max replica staleness?",
             "below 3 s",
-            new Row("most stale replica", readings.figure(Unit.SECONDS, Limits.above(3, 5), STALENESS))),
+            new Row(
+                "most stale replica",
+                readings.figure(Unit.SECONDS, Limits.above(3, 5), TruthHealth.STALENESS))),
         Panel.figures(
             "Conflict backlog size?",
             "0",

@@ -20,7 +20,11 @@ final class TruthHealth implements Dashboard {
         / sum(increase(grpc_server_handled_total{%1$s}[5m]))"""
           .formatted(WRITES);
 
-  static final String LAG_P99 = "quantile(0.99, mysql_slave_lag_seconds)";
+  /** One series for each MySQL replica and each store node. */
+  private static final String LAGS = "mysql_slave_lag_seconds or store_replication_lag_seconds";
+
+  static final String LAG_P99 = "quantile(0.99, " + LAGS + ")";
+  static final String STALENESS = "max(" + LAGS + ")";
 
   /** A replica whose SQL thread stands has no lag to show, which is worse than a large one. */
   static final String SILENT_REPLICAS = "sum(mysql_slave_status_slave_sql_running == bool 0)";
@@ -47,8 +51,7 @@ final class TruthHealth implements Dashboard {
   private static final String LED = "avg(etcd_server_has_leader) or vector(1)";
 
   /** None is left when a replica is half a minute late. */
-  private static final String FRESH =
-      "1 - clamp_max(max(mysql_slave_lag_seconds) / 30, 1) or vector(1)";
+  private static final String FRESH = "1 - clamp_max(" + STALENESS + " / 30, 1) or vector(1)";
 
   private static final String TRUSTED =
       "1 - count(count by (node) (quarantined_node)) / count(app_info) or vector(1)";
@@ -75,7 +78,7 @@ final class TruthHealth implements Dashboard {
     return List.of(
         Panel.figures(
             "Write Quorum Failures",
-            "below 1 %",
+            "below 1 % over 5m",
             new Row("quorum store", readings.figure(Unit.SHARE, FAILURES, STORE_FAILURES)),
             new Row("etcd", readings.figure(Unit.SHARE, FAILURES, CONSENSUS_FAILURES))),
         Panel.figures(
@@ -95,8 +98,7 @@ final class TruthHealth implements Dashboard {
             "Byzantine Alerts",
             "0",
             new Row(
-                "quarantined nodes",
-                readings.figure(Unit.COUNT, Limits.above(0, 1), QUARANTINED))),
+                "quarantined nodes", readings.figure(Unit.COUNT, Limits.above(0, 1), QUARANTINED))),
         Panel.figures(
             "Conflict Resolution",
             "at most 10 manual per day",
@@ -110,9 +112,7 @@ final class TruthHealth implements Dashboard {
         Panel.figures(
             "Truth Confidence Score",
             "above 99 %",
-            new Row(
-                "overall score",
-                readings.figure(Unit.SHARE, SCORE, CONFIDENCE)),
+            new Row("overall score", readings.figure(Unit.SHARE, SCORE, CONFIDENCE)),
             new Row("store write success rate", readings.figure(Unit.SHARE, SCORE, PLACED)),
             new Row("etcd write success rate", readings.figure(Unit.SHARE, SCORE, AGREED)),
             new Row("etcd members with a leader", readings.figure(Unit.SHARE, SCORE, LED)),

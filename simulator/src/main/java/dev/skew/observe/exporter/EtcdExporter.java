@@ -27,9 +27,13 @@ public final class EtcdExporter implements Exporter {
   static final Metric HAS_LEADER =
       Metric.gauge("etcd_server_has_leader", "Whether the member has a leader (1) or not (0).");
   static final Metric IS_LEADER =
-      Metric.gauge("etcd_server_is_leader", "Whether the member considers itself the leader (1) or not (0).");
+      Metric.gauge(
+          "etcd_server_is_leader",
+          "Whether the member considers itself the leader (1) or not (0).");
   static final Metric LEADER_CHANGES =
-      Metric.counter("etcd_server_leader_changes_seen_total", "Total number of leader changes seen by the member.");
+      Metric.counter(
+          "etcd_server_leader_changes_seen_total",
+          "Total number of leader changes seen by the member.");
   static final Metric COMMITTED =
       Metric.gauge("etcd_server_proposals_committed_total", "Index of the last committed entry.");
   static final Metric APPLIED =
@@ -55,7 +59,8 @@ public final class EtcdExporter implements Exporter {
   static final Metric SENT_BYTES =
       Metric.counter("etcd_network_peer_sent_bytes_total", "Total number of bytes sent to a peer.");
   static final Metric RECEIVED_BYTES =
-      Metric.counter("etcd_network_peer_received_bytes_total", "Total number of bytes received from a peer.");
+      Metric.counter(
+          "etcd_network_peer_received_bytes_total", "Total number of bytes received from a peer.");
   static final Metric ACTIVE_PEERS =
       Metric.gauge("etcd_network_active_peers", "Whether a peer is connected.");
   static final Metric DISCONNECTED =
@@ -67,9 +72,12 @@ public final class EtcdExporter implements Exporter {
   static final Metric DB_SIZE =
       Metric.gauge("etcd_mvcc_db_total_size_in_bytes", "Size of the database on disk.");
   static final Metric DB_IN_USE =
-      Metric.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the database logically in use.");
+      Metric.gauge(
+          "etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the database logically in use.");
   static final Metric HANDLED =
-      Metric.counter("grpc_server_handled_total", "Total number of RPCs completed on the server, by status code.");
+      Metric.counter(
+          "grpc_server_handled_total",
+          "Total number of RPCs completed on the server, by status code.");
 
   private static final Labels V3_4 = Labels.of("server_version", "3.4.23");
   private static final Labels V3_5 = Labels.of("server_version", "3.5.17");

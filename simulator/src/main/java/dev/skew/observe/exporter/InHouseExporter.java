@@ -20,6 +20,7 @@ import dev.skew.world.service.ServiceNode;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import dev.skew.world.workload.ClientCounters;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -35,15 +36,21 @@ public final class InHouseExporter implements Exporter {
           "Seconds_Behind_Source. Absent while the SQL thread is stopped; 0 during a partition.");
 
   static final Metric CONFLICTS =
-      Metric.counter("conflicts_total", "Total number of conflicts detected by the node.");
+      Metric.counter(
+          "conflicts_total",
+          "Total number of conflicts detected by the node. Each added sibling counts as one.");
   static final Metric CONFLICTS_RESOLVED =
-      Metric.counter("conflicts_resolved_total", "Total number of conflicts resolved, by resolver.");
+      Metric.counter(
+          "conflicts_resolved_total", "Total number of conflicts resolved, by resolver.");
   static final Metric CONFLICTS_MANUAL =
-      Metric.counter("conflicts_manual_total", "Total number of conflicts queued for a manual merge.");
+      Metric.counter(
+          "conflicts_manual_total", "Total number of conflicts queued for a manual merge.");
   static final Metric QUORUM_WRITES =
-      Metric.counter("quorum_writes_total", "Total number of writes coordinated by the node, by result.");
+      Metric.counter(
+          "quorum_writes_total", "Total number of writes coordinated by the node, by result.");
   static final Metric COMMIT_WAIT =
-      Metric.counter("commit_wait_seconds_total", "Total time writes spent waiting out clock uncertainty.");
+      Metric.counter(
+          "commit_wait_seconds_total", "Total time writes spent waiting out clock uncertainty.");
   static final Metric QUARANTINED =
       Metric.gauge("quarantined_node", "1 for each member that the node knows to be quarantined.");
   static final Metric APP_INFO =
@@ -53,28 +60,41 @@ public final class InHouseExporter implements Exporter {
       Metric.gauge(
           "conflict_backlog", "Number of unresolved conflicts that the node is responsible for.");
   static final Metric DOWN_MEMBERS =
-      Metric.gauge("store_down_members", "Number of peers that the node has marked down.");
+      Metric.gauge(
+          "store_down_members", "Number of peers that the node has marked down or quarantined.");
+  static final Metric STORE_LAG =
+      Metric.gauge(
+          "store_replication_lag_seconds",
+          "Age of the oldest write from this node that a replica has not acknowledged.");
   static final Metric EVENTS =
-      Metric.gauge("vector_clock_counter", "Vector clock counter of a member, as recorded in the node's rows.");
+      Metric.gauge(
+          "vector_clock_counter",
+          "Vector clock counter of a member, as recorded in the node's rows.");
   static final Metric HYBRID_AHEAD =
       Metric.gauge(
           "hlc_ahead_seconds",
           "Time by which peer timestamps have pushed the hybrid logical clock past the"
- + " wall clock.");
+              + " wall clock.");
   static final Metric UNCOMMITTED =
       Metric.gauge(
           "raft_uncommitted_entries", "Number of uncommitted entries in the member's log.");
 
   static final Metric REQUESTS =
-      Metric.counter("requests_total", "Total number of requests per layer, split into first attempts and retries.");
+      Metric.counter(
+          "requests_total",
+          "Total number of requests per layer, split into first attempts and retries.");
   static final Metric DURATION =
       Metric.histogram(
           "http_request_duration_seconds", "Request latency as measured by the caller.");
   static final Metric TIMEOUT =
       Metric.gauge("request_timeout_seconds", "Configured timeout per attempt.");
-  static final Metric SENT = Metric.counter("messages_sent_total", "Total number of requests sent.");
+  static final Metric TIMEOUTS =
+      Metric.counter("request_timeouts_total", "Total number of attempts that timed out.");
+  static final Metric SENT =
+      Metric.counter("messages_sent_total", "Total number of requests sent.");
   static final Metric RECEIVED =
-      Metric.counter("messages_received_total", "Total number of responses received.");
+      Metric.counter(
+          "messages_received_total", "Total number of responses received, including late ones.");
 
   private static final double NANOS = 1e9;
 
@@ -130,6 +150,7 @@ public final class InHouseExporter implements Exporter {
           }
           page.count(SENT, path, counters.firstAttempts() + counters.retries());
           page.count(RECEIVED, path, counters.replies());
+          page.count(TIMEOUTS, path, Arrays.stream(counters.timedOut().counts()).sum());
         });
   }
 
@@ -168,6 +189,7 @@ public final class InHouseExporter implements Exporter {
       page.flag(APP_INFO, versions.of(node.revision().version()), true);
       page.count(BACKLOG, node.openConflicts().size());
       page.count(DOWN_MEMBERS, node.suspects().size());
+      page.value(STORE_LAG, node.replicationLagNanos(clock.virtualNanos()) / NANOS);
       long aheadNanos = node.hybridTime().wallNanos() - clock.wallNanos();
       page.value(HYBRID_AHEAD, Math.max(0, aheadNanos) / NANOS);
       node.knownEvents().forEach((member, count) -> page.count(EVENTS, sources.of(member), count));
@@ -196,6 +218,7 @@ public final class InHouseExporter implements Exporter {
         page.value(TIMEOUT, path, dependency.settings().timeoutNanos() / NANOS);
         page.count(SENT, path, counters.get(CallCounters.Counter.ATTEMPTS));
         page.count(RECEIVED, path, counters.get(CallCounters.Counter.REPLIES));
+        page.count(TIMEOUTS, path, counters.get(CallCounters.Counter.TIMED_OUT));
       }
     }
   }

@@ -30,7 +30,8 @@ public final class MysqlExporter implements Exporter {
           "Lag of the SQL thread behind the relay log. Absent while the thread is stopped.");
   static final Metric IO_RUNNING =
       Metric.untyped(
-          "mysql_slave_status_slave_io_running", "Whether the I/O thread is connected (1) or not (0).");
+          "mysql_slave_status_slave_io_running",
+          "Whether the I/O thread is connected (1) or not (0).");
   static final Metric SQL_RUNNING =
       Metric.untyped("mysql_slave_status_slave_sql_running", "Whether the SQL thread is running.");
   static final Metric SQL_DELAY =

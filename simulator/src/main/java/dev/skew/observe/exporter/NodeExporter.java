@@ -21,10 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class NodeExporter implements Exporter {
 
   static final Metric TIME =
-      Metric.gauge("node_time_seconds", "System time in seconds since the epoch. Subtract timestamp() to get the clock skew.");
+      Metric.gauge(
+          "node_time_seconds",
+          "System time in seconds since the epoch. Subtract timestamp() to get the clock skew.");
   static final Metric BOOT_TIME =
       Metric.gauge(
-          "node_boot_time_seconds", "Node boot time in seconds since the epoch. Shifts when the clock is stepped.");
+          "node_boot_time_seconds",
+          "Node boot time in seconds since the epoch. Shifts when the clock is stepped.");
   static final Metric TIMEX_OFFSET =
       Metric.gauge(
           "node_timex_offset_seconds",
@@ -33,10 +36,12 @@ public final class NodeExporter implements Exporter {
       Metric.gauge(
           "node_timex_maxerror_seconds", "Maximum clock error in seconds; 16 means unknown.");
   static final Metric TIMEX_ESTERROR =
-      Metric.gauge("node_timex_estimated_error_seconds", "Estimated clock error (NTP daemon jitter).");
+      Metric.gauge(
+          "node_timex_estimated_error_seconds", "Estimated clock error (NTP daemon jitter).");
   static final Metric TIMEX_FREQUENCY =
       Metric.gauge(
-          "node_timex_frequency_adjustment_ratio", "Local clock frequency adjustment; 1 means none.");
+          "node_timex_frequency_adjustment_ratio",
+          "Local clock frequency adjustment; 1 means none.");
   static final Metric TIMEX_STATUS =
       Metric.gauge("node_timex_status", "Kernel clock status bits; 64 means unsynchronized.");
   static final Metric TIMEX_SYNC =
@@ -45,11 +50,14 @@ public final class NodeExporter implements Exporter {
       Metric.gauge("node_timex_tick_seconds", "Seconds between clock ticks.");
   static final Metric TIMEX_TAI =
       Metric.gauge(
-          "node_timex_tai_offset_seconds", "International Atomic Time (TAI) offset from UTC; 0 if unset.");
+          "node_timex_tai_offset_seconds",
+          "International Atomic Time (TAI) offset from UTC; 0 if unset.");
   static final Metric NTP_OFFSET =
       Metric.gauge(
-          "node_ntp_offset_seconds", "NTP server time minus local time. Negative if the local clock is ahead.");
-  static final Metric NTP_RTT = Metric.gauge("node_ntp_rtt_seconds", "Round-trip time to the NTP server.");
+          "node_ntp_offset_seconds",
+          "NTP server time minus local time. Negative if the local clock is ahead.");
+  static final Metric NTP_RTT =
+      Metric.gauge("node_ntp_rtt_seconds", "Round-trip time to the NTP server.");
   static final Metric NTP_STRATUM = Metric.gauge("node_ntp_stratum", "Stratum of the NTP server.");
   static final Metric NTP_SANITY =
       Metric.gauge("node_ntp_sanity", "Whether the NTP response passed sanity checks.");

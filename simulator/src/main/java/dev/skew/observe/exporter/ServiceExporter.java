@@ -23,41 +23,54 @@ public final class ServiceExporter implements Exporter {
 
   static final Metric SERVER_DURATION =
       Metric.histogram(
-          "http_server_request_duration_seconds", "Duration of server requests, from arrival to response.");
+          "http_server_request_duration_seconds",
+          "Duration of server requests, from arrival to response.");
   static final Metric SERVER_ACTIVE =
       Metric.gauge("http_server_active_requests", "Number of requests in progress or queued.");
 
   static final Metric ATTEMPTS =
-      Metric.counter("envoy_cluster_upstream_rq_total", "Total number of upstream requests, including retries.");
-  static final Metric RETRIES = Metric.counter("envoy_cluster_upstream_rq_retry", "Total number of retries.");
+      Metric.counter(
+          "envoy_cluster_upstream_rq_total",
+          "Total number of upstream requests, including retries.");
+  static final Metric RETRIES =
+      Metric.counter("envoy_cluster_upstream_rq_retry", "Total number of retries.");
   static final Metric RETRY_SUCCESS =
-      Metric.counter("envoy_cluster_upstream_rq_retry_success", "Total number of successful retries.");
+      Metric.counter(
+          "envoy_cluster_upstream_rq_retry_success", "Total number of successful retries.");
   static final Metric RETRY_OVERFLOW =
       Metric.counter(
-          "envoy_cluster_upstream_rq_retry_overflow", "Total number of retries rejected by the retry budget.");
+          "envoy_cluster_upstream_rq_retry_overflow",
+          "Total number of retries rejected by the retry budget.");
   static final Metric RETRY_LIMIT =
       Metric.counter(
-          "envoy_cluster_upstream_rq_retry_limit_exceeded", "Total number of requests that exhausted their retries.");
+          "envoy_cluster_upstream_rq_retry_limit_exceeded",
+          "Total number of requests that exhausted their retries.");
   static final Metric TRY_TIMEOUT =
-      Metric.counter("envoy_cluster_upstream_rq_per_try_timeout", "Total number of attempts that hit the per-try timeout.");
+      Metric.counter(
+          "envoy_cluster_upstream_rq_per_try_timeout",
+          "Total number of attempts that hit the per-try timeout.");
   static final Metric PENDING_OVERFLOW =
       Metric.counter(
-          "envoy_cluster_upstream_rq_pending_overflow", "Total number of requests rejected by the concurrency limit.");
+          "envoy_cluster_upstream_rq_pending_overflow",
+          "Total number of requests rejected by the concurrency limit.");
   static final Metric ACTIVE =
       Metric.gauge("envoy_cluster_upstream_rq_active", "Number of upstream requests in flight.");
 
   static final Metric BREAKER_STATE =
-      Metric.gauge("resilience4j_circuitbreaker_state", "Circuit breaker state; 1 for the current state.");
+      Metric.gauge(
+          "resilience4j_circuitbreaker_state", "Circuit breaker state; 1 for the current state.");
   static final Metric BREAKER_RATE =
       Metric.gauge(
           "resilience4j_circuitbreaker_failure_rate",
           "Failure rate in percent; -1 until the minimum number of calls is reached.");
   static final Metric BREAKER_BUFFERED =
       Metric.gauge(
-          "resilience4j_circuitbreaker_buffered_calls", "Number of calls in the sliding window, by outcome.");
+          "resilience4j_circuitbreaker_buffered_calls",
+          "Number of calls in the sliding window, by outcome.");
   static final Metric BREAKER_CALLS =
       Metric.counter(
-          "resilience4j_circuitbreaker_calls_seconds_count", "Total number of completed calls, by outcome.");
+          "resilience4j_circuitbreaker_calls_seconds_count",
+          "Total number of completed calls, by outcome.");
   static final Metric BREAKER_NOT_PERMITTED =
       Metric.counter(
           "resilience4j_circuitbreaker_not_permitted_calls_total",

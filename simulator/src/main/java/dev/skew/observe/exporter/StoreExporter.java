@@ -16,10 +16,13 @@ import dev.skew.world.quorum.StoreCounters.Counter;
 public final class StoreExporter implements Exporter {
 
   static final Metric REQUESTS =
-      Metric.untyped("cassandra_clientrequest_latency", "Total number of client requests coordinated by the node.");
+      Metric.untyped(
+          "cassandra_clientrequest_latency",
+          "Total number of client requests coordinated by the node.");
   static final Metric TIMEOUTS =
       Metric.untyped(
-          "cassandra_clientrequest_timeouts", "Total number of requests that timed out waiting for replicas.");
+          "cassandra_clientrequest_timeouts",
+          "Total number of requests that timed out waiting for replicas.");
   static final Metric UNAVAILABLES =
       Metric.untyped(
           "cassandra_clientrequest_unavailables",

@@ -123,7 +123,9 @@ public final class OpenMetricsReader {
     int column = reader.column();
     String type = reader.text();
     if (!TYPES.contains(type)) {
-      throw new Mistake(column, "'" + type + "' is not a metric type; expected one of " + String.join(", ", TYPES));
+      throw new Mistake(
+          column,
+          "'" + type + "' is not a metric type; expected one of " + String.join(", ", TYPES));
     }
     return type;
   }

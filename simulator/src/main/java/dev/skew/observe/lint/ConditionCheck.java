@@ -37,7 +37,7 @@ final class ConditionCheck implements RuleLint.Check {
           "always-fires",
           expression,
           "has no condition, so the alert fires for every series regardless of its"
- + " value, including NaN",
+              + " value, including NaN",
           (Trees.bare(expression) instanceof Binary ? "(" + text + ")" : text) + " > THRESHOLD");
     } else {
       lookForNan(expression, findings);

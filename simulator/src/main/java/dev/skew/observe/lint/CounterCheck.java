@@ -86,7 +86,8 @@ final class CounterCheck implements RuleLint.Check {
       findings.add(
           "counter-without-rate",
           selector,
-          selector.metric() + " is a counter; once it exceeds a threshold, it stays above it until it resets",
+          selector.metric()
+              + " is a counter; once it exceeds a threshold, it stays above it until it resets",
           "rate(" + PromqlEngine.format(selector) + "[5m])");
     }
     expression.children().forEach(each -> lookForCounters(each, findings));

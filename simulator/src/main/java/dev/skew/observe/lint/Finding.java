@@ -13,6 +13,6 @@ public record Finding(String check, Problem problem, String better) {
 
   @Override
   public String toString() {
-    return "%s (%s)%n  suggestion: %s".formatted(problem, check, better);
+    return "%s (%s)%n    suggestion: %s".formatted(problem, check, better);
   }
 }

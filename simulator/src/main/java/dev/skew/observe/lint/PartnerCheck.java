@@ -71,7 +71,7 @@ final class PartnerCheck implements RuleLint.Check {
           "own-partner",
           binary,
           "matches on all labels, so each series is paired with itself and the result"
- + " is always "
+              + " is always "
               + constant(binary.operator()),
           summed(binary.left()) + " " + binary.operator().symbol() + " " + summed(binary.right()));
     }

@@ -36,7 +36,7 @@ final class TextCheck implements RuleLint.Check {
           text,
           value.start(),
           "labels identify an alert, so each new value creates a new alert and"
- + " restarts its for duration",
+              + " restarts its for duration",
           "move this template to an annotation");
     }
   }

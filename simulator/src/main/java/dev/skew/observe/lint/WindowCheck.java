@@ -44,7 +44,7 @@ final class WindowCheck implements RuleLint.Check {
           "short-window",
           matrix,
           ("a %s range holds at most two samples at a scrape interval of %s; one late"
- + " scrape leaves no result")
+                  + " scrape leaves no result")
               .formatted(
                   Durations.format(matrix.rangeMillis()),
                   Durations.format(findings.scrapeMillis())),
@@ -65,7 +65,7 @@ final class WindowCheck implements RuleLint.Check {
           "blind-start",
           binary,
           ("returns no result for the first %s of each series, so problems in new"
- + " series are missed")
+                  + " series are missed")
               .formatted(Durations.format(then)),
           "... or %s > THRESHOLD".formatted(PromqlEngine.format(binary.left())));
     }

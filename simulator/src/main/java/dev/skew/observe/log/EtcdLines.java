@@ -53,7 +53,9 @@ final class EtcdLines {
       return leader(changed.from(), changed.to()) + " at term " + changed.term();
     }
     if (notice instanceof RaftNotice.CampaignStarted started) {
-      return "starting a new election at term " + started.term() + (started.preVote() ? " (pre-vote)" : "");
+      return "starting a new election at term "
+          + started.term()
+          + (started.preVote() ? " (pre-vote)" : "");
     }
     if (notice instanceof RaftNotice.VoteDecided decided) {
       String verdict = decided.granted() ? "cast vote for " : "rejected vote request from ";

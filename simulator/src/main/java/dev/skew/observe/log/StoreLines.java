@@ -11,7 +11,11 @@ final class StoreLines {
 
   static Optional<LogLine> of(StoreEvent event) {
     if (event instanceof StoreEvent.ConflictDetected conflict) {
-      String what = conflict.valueHashes().size() + " conflicting versions of " + conflict.key() + " detected";
+      String what =
+          conflict.valueHashes().size()
+              + " conflicting versions of "
+              + conflict.key()
+              + " detected";
       return line(event, Level.WARN, what);
     }
     if (event instanceof StoreEvent.ConflictMerged merged) {
@@ -35,13 +39,15 @@ final class StoreLines {
 
   private static Optional<LogLine> ofRepair(StoreEvent event) {
     if (event instanceof StoreEvent.HintStored hint) {
-      return line(event, Level.DEBUG, "stored hint for " + hint.key() + ", target " + hint.target());
+      return line(
+          event, Level.DEBUG, "stored hint for " + hint.key() + ", target " + hint.target());
     }
     if (event instanceof StoreEvent.HintReplayed hint) {
       return line(event, Level.DEBUG, "delivered hint for " + hint.key() + " to " + hint.target());
     }
     if (event instanceof StoreEvent.ReadRepaired repaired) {
-      String what = repaired.replica() + " has a stale copy of " + repaired.key() + ", starting read repair";
+      String what =
+          repaired.replica() + " has a stale copy of " + repaired.key() + ", starting read repair";
       return line(event, Level.DEBUG, what);
     }
     if (event instanceof StoreEvent.TreeExchanged tree && tree.differingLeaves() > 0) {
@@ -52,7 +58,8 @@ final class StoreLines {
       return line(event, Level.INFO, heard.peer() + " announced version " + heard.version());
     }
     if (event instanceof StoreEvent.RowsUndecodable rows) {
-      String what = "cannot decode rows from " + rows.peer() + ": unsupported encoding " + rows.encoding();
+      String what =
+          "cannot decode rows from " + rows.peer() + ": unsupported encoding " + rows.encoding();
       return line(event, Level.ERROR, what);
     }
     return Optional.empty();
@@ -63,7 +70,10 @@ final class StoreLines {
       return line(event, Level.WARN, "state hash mismatch with " + differed.peer());
     }
     if (event instanceof StoreEvent.ContradictionFound found) {
-      return line(event, Level.ERROR, "replicas returned different values for the same write of " + found.key());
+      return line(
+          event,
+          Level.ERROR,
+          "replicas returned different values for the same write of " + found.key());
     }
     if (event instanceof StoreEvent.Accused accused) {
       return line(event, Level.ERROR, accused.peer() + " sent falsified data for " + accused.key());

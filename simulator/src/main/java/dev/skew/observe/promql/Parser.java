@@ -54,7 +54,8 @@ final class Parser {
       throw PromqlParseException.at(
           0,
           text,
-          "expression has %d characters, exceeding the limit of %d".formatted(text.length(), LENGTH_MAX));
+          "expression has %d characters, exceeding the limit of %d"
+              .formatted(text.length(), LENGTH_MAX));
     }
     Expr expression = new Parser(text, mode).whole();
     requireShallow(expression, text);

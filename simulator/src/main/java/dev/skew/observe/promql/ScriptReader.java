@@ -84,7 +84,8 @@ final class ScriptReader {
           new Evaluate(
               at, range.group(5), start, time(range.group(3)), time(range.group(4)), answer));
     } else {
-      throw new IllegalArgumentException("'" + line + "' is not a command; expected load, clear or eval");
+      throw new IllegalArgumentException(
+          "'" + line + "' is not a command; expected load, clear or eval");
     }
   }
 

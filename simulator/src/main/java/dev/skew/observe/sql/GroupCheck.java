@@ -41,7 +41,7 @@ final class GroupCheck {
         + ": rows are grouped by "
         + source(counted(count))
         + ", so each group has one distinct value; count over all rows, or group by"
- + " another column";
+        + " another column";
   }
 
   /** Conditions that must all hold. */

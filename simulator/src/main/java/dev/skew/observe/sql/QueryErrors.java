@@ -47,14 +47,17 @@ final class QueryErrors {
     return new SqlQueryException(
         message.startsWith("Only SELECT")
             ? "only read-only statements are supported: SELECT, SHOW TABLES, DESCRIBE,"
- + " SHOW REPLICA STATUS"
+                + " SHOW REPLICA STATUS"
             : place(error, query, 0) + firstLine(message));
   }
 
   private String words(JsonNode error, String message) {
     return switch (error.path("exception_type").asText()) {
       case "INTERRUPT" -> "query timed out after " + limits.seconds() + " s; narrow the query";
-      case "Out of Memory" -> "query exceeded the memory limit of " + limits.memoryMegabytes() + " MB; narrow the query";
+      case "Out of Memory" ->
+          "query exceeded the memory limit of "
+              + limits.memoryMegabytes()
+              + " MB; narrow the query";
       case "Permission" -> "file and network access is disabled";
       default -> ofNames(error, message);
     };

@@ -141,7 +141,10 @@ public final class SqlDatabase implements AutoCloseable {
     int wanted = prepared.getParameterMetaData().getParameterCount();
     if (wanted != values.size()) {
       throw new SqlQueryException(
-          "wrong number of values for '?' placeholders: expected " + wanted + ", got " + values.size());
+          "wrong number of values for '?' placeholders: expected "
+              + wanted
+              + ", got "
+              + values.size());
     }
     for (int i = 0; i < wanted; i++) {
       prepared.setString(i + 1, values.get(i));
@@ -156,7 +159,9 @@ public final class SqlDatabase implements AutoCloseable {
     for (Table table : tables) {
       String name = table.schema().name();
       if (read.contains(name) && table.dropped() > 0) {
-        hints.add("retention dropped the oldest rows of %2$s (%1$,d dropped)".formatted(table.dropped(), name));
+        hints.add(
+            "retention dropped the oldest rows of %2$s (%1$,d dropped)"
+                .formatted(table.dropped(), name));
       } else if (read.contains(name) && isEmpty(name)) {
         hints.add(name + " has no rows in this run");
       }
@@ -179,8 +184,7 @@ public final class SqlDatabase implements AutoCloseable {
         }
         QueryTree tree = new QueryTree(parsed.path("statements").path(0));
         if (tree.changesAnything()) {
-          throw new SqlQueryException(
-              "the database is read-only");
+          throw new SqlQueryException("the database is read-only");
         }
         return tree;
       }

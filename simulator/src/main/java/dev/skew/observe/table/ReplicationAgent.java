@@ -22,7 +22,7 @@ final class ReplicationAgent {
       TableSchema.of(
           "replication_status",
           "Status of each MySQL replica (SHOW REPLICA STATUS) and the latest commit"
- + " times on the replica and its source, one row per poll.",
+              + " times on the replica and its source, one row per poll.",
           time("check_time", "poll time"),
           text("replica_region", "region of the replica"),
           text("node_id", "replica name"),
@@ -30,8 +30,9 @@ final class ReplicationAgent {
           number(
               "master_timestamp",
               "commit time of the latest transaction on the source, in Unix milliseconds"
- + " on the source's clock; NULL while the source is unreachable"),
-          number("replica_timestamp", "source commit time of the latest transaction on the replica"),
+                  + " on the source's clock; NULL while the source is unreachable"),
+          number(
+              "replica_timestamp", "source commit time of the latest transaction on the replica"),
           number("seconds_behind_source", "lag reported by the replica; NULL if unknown"),
           text("io_running", "Yes, Connecting or No"),
           flag("sql_running", "whether the SQL thread is running"),

@@ -19,7 +19,7 @@ final class TimeAgent {
       TableSchema.of(
           "ntp_metrics",
           "NTP daemon status of each node (ntpq -p) for its selected server, or for"
- + " its first server if none is selected.",
+              + " its first server if none is selected.",
           time("time", "poll time"),
           text("node_id", "node name"),
           real("offset_ms", "server time minus local time; positive if the local clock is behind"),

@@ -16,7 +16,7 @@ final class WriteLog {
       TableSchema.of(
           "write_log",
           "Writes accepted by servers: the quorum store's write log, plus writes"
- + " acknowledged by etcd and MySQL.",
+              + " acknowledged by etcd and MySQL.",
           text("entity_id", "key"),
           number("value_hash", "hash of the value; NULL for a deletion"),
           text("node_id", "server that accepted the write"),

@@ -22,7 +22,8 @@ public record ScrapeAnswer(Kind kind, long afterNanos) {
 
   public ScrapeAnswer {
     if (afterNanos < 0) {
-      throw new IllegalArgumentException("scrape duration must not be negative, got " + afterNanos + " ns");
+      throw new IllegalArgumentException(
+          "scrape duration must not be negative, got " + afterNanos + " ns");
     }
   }
 

@@ -11,7 +11,8 @@ final class ScrapeReport {
           Metric.gauge("scrape_duration_seconds", "Duration of the scrape."),
           Metric.gauge("scrape_samples_scraped", "Number of samples the target exposed."),
           Metric.gauge(
-              "scrape_samples_post_metric_relabeling", "Number of samples remaining after metric relabeling."),
+              "scrape_samples_post_metric_relabeling",
+              "Number of samples remaining after metric relabeling."),
           Metric.gauge("scrape_series_added", "Number of new series in this scrape."));
 
   private final TimeSeriesStore store;

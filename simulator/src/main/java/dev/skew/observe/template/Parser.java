@@ -70,7 +70,8 @@ final class Parser {
   /** Up to an {@code end} or {@code else}, which are left there, or the end of the text. */
   private List<Node> nodes() {
     if (++depth > DEPTH_MAX) {
-      throw new TemplateException(peek().offset(), "template nesting exceeds " + DEPTH_MAX + " levels");
+      throw new TemplateException(
+          peek().offset(), "template nesting exceeds " + DEPTH_MAX + " levels");
     }
     List<Node> nodes = new ArrayList<>();
     while (peek().kind() != Kind.END && !isEnd()) {
@@ -315,7 +316,8 @@ final class Parser {
 
   private Operand nested(Token open) {
     if (++depth > DEPTH_MAX) {
-      throw new TemplateException(open.offset(), "template nesting exceeds " + DEPTH_MAX + " levels");
+      throw new TemplateException(
+          open.offset(), "template nesting exceeds " + DEPTH_MAX + " levels");
     }
     Pipeline pipeline = pipeline("parenthesized pipeline");
     if (!takeIf(")")) {

@@ -25,6 +25,9 @@ final class HintTable {
   private static final class Target {
     final Map<String, Hint> hints = new LinkedHashMap<>();
     int underWay;
+
+    /** The first write of this outage for which no hint was kept. */
+    long droppedNanos = Long.MAX_VALUE;
   }
 
   private static final class Hint {
@@ -33,6 +36,11 @@ final class HintTable {
     Row row;
     @Nullable Row sentRow; // what the target was last sent
     long sentId; // 0 while it is not on its way
+
+    /** The oldest write in the row that the target has not acknowledged. */
+    long sinceNanos;
+
+    long sentNanos;
 
     Hint(int target, KeyedRow keyed) {
       this.target = target;
@@ -54,6 +62,14 @@ final class HintTable {
   }
 
   void start() {
+    // Monotonic readings do not survive a restart, so recovered hints age from now.
+    for (Target target : targets.values()) {
+      target.hints.values().forEach(hint -> hint.sinceNanos = context.localNanos());
+    }
+    setTimer();
+  }
+
+  private void setTimer() {
     context.setTimer(Timers.HINT_REPLAY, settings.replayIntervalNanos());
   }
 
@@ -64,18 +80,27 @@ final class HintTable {
    * @return whether it is kept
    */
   boolean store(int target, KeyedRow keyed, boolean isAwaited) {
+    return store(target, keyed, isAwaited, context.localNanos());
+  }
+
+  /** The same for a write that the target has been missing since an earlier monotonic time. */
+  boolean store(int target, KeyedRow keyed, boolean isAwaited, long sinceNanos) {
+    Target kept = target(target);
     boolean isTooLate = liveness.goneForNanos(target) > settings.windowNanos();
     if (settings.windowNanos() == 0 || isTooLate) {
       context.counters.increment(Counter.HINTS_DROPPED);
+      kept.droppedNanos = Math.min(kept.droppedNanos, sinceNanos);
       return false;
     }
-    Map<String, Hint> hints = target(target).hints;
+    Map<String, Hint> hints = kept.hints;
     Hint hint = hints.get(keyed.key());
     if (hint == null) {
       hint = new Hint(target, keyed);
+      hint.sinceNanos = sinceNanos;
       hints.put(keyed.key(), hint);
     } else {
       hint.row = hint.row.merge(keyed.row());
+      hint.sinceNanos = Math.min(hint.sinceNanos, sinceNanos);
     }
     log.appendHint(target, new KeyedRow(keyed.key(), hint.row), isAwaited);
     context.counters.increment(Counter.HINTS_STORED);
@@ -96,7 +121,7 @@ final class HintTable {
   }
 
   void onTimer() {
-    start();
+    setTimer();
     for (Map.Entry<Integer, Target> entry : targets.entrySet()) {
       if (!liveness.isSuspect(entry.getKey())) {
         forgetUnanswered(entry.getValue());
@@ -124,6 +149,7 @@ final class HintTable {
     if (target == null || target.underWay > 0) {
       return;
     }
+    target.droppedNanos = Long.MAX_VALUE; // left to repair, whose progress is unknown here
     for (Hint hint : target.hints.values()) {
       if (target.underWay == settings.batch()) {
         return;
@@ -131,6 +157,7 @@ final class HintTable {
       target.underWay++;
       hint.sentId = context.nextId();
       hint.sentRow = hint.row;
+      hint.sentNanos = context.localNanos();
       sent.put(hint.sentId, hint);
       KeyedRow keyed = new KeyedRow(hint.key, hint.row);
       StoreMessage.Cause cause = StoreMessage.Cause.HINT;
@@ -153,6 +180,8 @@ final class HintTable {
       context.counters.increment(Counter.HINTS_REPLAYED);
       context.record(
           new StoreEvent.HintReplayed(context.self, context.ring.at(hint.target), hint.key));
+    } else if (isStored) {
+      hint.sinceNanos = hint.sentNanos;
     }
     if (isStored && target.underWay == 0) {
       replay(hint.target);
@@ -161,6 +190,23 @@ final class HintTable {
 
   private static boolean isWhatWasSent(Hint hint) {
     return hint.sentRow != null && hint.sentRow.hash() == hint.row.hash();
+  }
+
+  /**
+   * The monotonic time of the oldest write that a replica still misses; {@link Long#MAX_VALUE} if
+   * there is none. Quarantined replicas serve no reads and do not count.
+   */
+  long oldestMissedNanos() {
+    long oldest = Long.MAX_VALUE;
+    for (Map.Entry<Integer, Target> entry : targets.entrySet()) {
+      if (!context.decree.isOut(entry.getKey())) {
+        oldest = Math.min(oldest, entry.getValue().droppedNanos);
+        for (Hint hint : entry.getValue().hints.values()) {
+          oldest = Math.min(oldest, hint.sinceNanos);
+        }
+      }
+    }
+    return oldest;
   }
 
   /** How many hints are kept, for all targets. */

@@ -315,6 +315,22 @@ public final class StoreNode {
     return hints.size();
   }
 
+  /**
+   * The age of the oldest write that this node has yet to get acknowledged by a replica, whether in
+   * flight or hinted. Measured on the monotonic clock, so that clock steps do not affect it. It is
+   * 0 on a quarantined node, from which peers accept nothing.
+   *
+   * @param nowNanos virtual time
+   */
+  public long replicationLagNanos(long nowNanos) {
+    if (!started || context.decree.isOut(context.place)) {
+      return 0;
+    }
+    long now = context.clock.monotonicNanos(nowNanos);
+    long oldest = Math.min(writes.oldestSentNanos(), hints.oldestMissedNanos());
+    return now - Math.min(now, oldest);
+  }
+
   /** How many keys this node holds. */
   public int rowCount() {
     return replica.table().size();

@@ -172,7 +172,8 @@ public record StoreSettings(
     public Repair {
       if (!(backgroundReadChance >= 0 && backgroundReadChance <= 1)) {
         throw new IllegalArgumentException(
-            "background read repair probability must be between 0 and 1, got " + backgroundReadChance);
+            "background read repair probability must be between 0 and 1, got "
+                + backgroundReadChance);
       }
       notNegative("tombstone grace", tombstoneGraceNanos);
     }

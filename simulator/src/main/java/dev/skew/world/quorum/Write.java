@@ -18,6 +18,9 @@ final class Write {
   /** When commit-wait began, by the node's own timer. */
   long waitingSinceNanos;
 
+  /** When the row was sent to its replicas, by the node's monotonic clock. */
+  long sentNanos;
+
   /** Null until the write has its version. */
   @Nullable KeyedRow keyed;
 

@@ -271,6 +271,7 @@ final class WriteCoordinator {
     write.sentMask = 0;
     write.ackedMask = 0;
     write.refusedMask = 0;
+    write.sentNanos = context.localNanos();
     int own = write.bitOf(context.place);
     for (int i = 0; i < write.targets.length; i++) {
       if (liveness.isSuspect(write.targets[i])) {
@@ -394,7 +395,7 @@ final class WriteCoordinator {
       int other = write.standsInFor(i);
       int target = other < 0 ? write.targets[i] : other;
       if (target != context.place) {
-        hints.store(target, keyed, false);
+        hints.store(target, keyed, false, write.sentNanos);
       }
     }
   }
@@ -416,6 +417,17 @@ final class WriteCoordinator {
     writes.remove(write.id);
     context.counters.increment(Counter.WRITES_FAILED);
     write.requester.fail(context, Outcome.FAILED, error);
+  }
+
+  /** When the oldest write in flight was sent; {@link Long#MAX_VALUE} if there is none. */
+  long oldestSentNanos() {
+    long oldest = Long.MAX_VALUE;
+    for (Write write : writes.values()) {
+      if (write.keyed != null && write.sentMask != 0) {
+        oldest = Math.min(oldest, write.sentNanos);
+      }
+    }
+    return oldest;
   }
 
   /** Estimated heap of the writes in progress. */

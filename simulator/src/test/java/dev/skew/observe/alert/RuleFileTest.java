@@ -87,25 +87,29 @@ class RuleFileTest {
                 """))
         .containsExactly(
             "rules.yml:3:3: groups[0].intervall: unknown key; did you mean interval?",
-            "rules.yml:6:19: groups[0].rules[0].expr: is no PromQL: unexpected identifier \"for\"",
+            "rules.yml:6:19: groups[0].rules[0].expr: invalid PromQL: unexpected"
+                + " identifier \"for\"",
             "rules.yml:7:10: groups[0].rules[0].for: must be a duration such as 30s or 1h30m, got"
                 + " 5 minutes",
-            "rules.yml:9:7: groups[0].rules[0].labels.1st: is no name of a label: letters, digits"
-                + " and _, and no digit first",
-            "rules.yml:10:7: groups[0].rules[0].labels.__name__: may not be set; the name of a"
-                + " metric belongs in record",
-            "rules.yml:12:23: groups[0].rules[0].annotations.summary: is no template: undefined"
-                + " variable \"$lables\"",
+            "rules.yml:9:7: groups[0].rules[0].labels.1st: invalid label name; use"
+                + " letters, digits and _, and do not start with a digit",
+            "rules.yml:10:7: groups[0].rules[0].labels.__name__: must not be set;"
+                + " use record to name the metric",
+            "rules.yml:12:23: groups[0].rules[0].annotations.summary: invalid"
+                + " template: undefined variable \"$lables\"",
             "rules.yml:13:13: groups[0].rules[1].record: must be a metric name: letters, digits, _"
                 + " and :, such as job:errors:rate5m; got a-b",
-            "rules.yml:15:10: groups[0].rules[1].for: belongs to alerts; a recording rule has none",
-            "rules.yml:16:5: groups[0].rules[2]: needs either record, to keep a series, or alert",
-            "rules.yml:17:5: groups[0].rules[3]: has both record and alert; make two rules of it",
-            "rules.yml:18:5: groups[0].rules[4]: needs expr: a PromQL expression",
-            "rules.yml:19:9: groups[1].name: there is another group of this name in the file;"
-                + " rename one",
-            "rules.yml:20:10: groups[1].limit: must be a whole number, 0 for no limit, got many",
-            "rules.yml:21:3: groups[2]: needs name: it must not be empty");
+            "rules.yml:15:10: groups[0].rules[1].for: is valid only in alerting"
+                + " rules, not in recording rules",
+            "rules.yml:16:5: groups[0].rules[2]: one of record or alert is required",
+            "rules.yml:17:5: groups[0].rules[3]: only one of record and alert may"
+                + " be set; split it into two rules",
+            "rules.yml:18:5: groups[0].rules[4]: expr is required (a PromQL expression)",
+            "rules.yml:19:9: groups[1].name: duplicate group name; names must be"
+                + " unique within a file",
+            "rules.yml:20:10: groups[1].limit: must be a non-negative integer (0"
+                + " for no limit), got many",
+            "rules.yml:21:3: groups[2]: name is required and must not be empty");
   }
 
   @Test

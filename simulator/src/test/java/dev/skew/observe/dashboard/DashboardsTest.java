@@ -34,7 +34,8 @@ class DashboardsTest {
   @Test
   void nameThatIsNoneSaysWhichThereAre() {
     assertThatThrownBy(() -> dashboards.view("truth", store, NOW))
-        .hasMessageStartingWith("no dashboard truth; there are truth-health, truth-audit");
+        .hasMessageStartingWith(
+            "unknown dashboard \"truth\"; expected one of truth-health, truth-audit");
   }
 
   @Test
@@ -63,10 +64,10 @@ class DashboardsTest {
 
     DashboardView view = dashboards.view("retry-storm", store, NOW);
 
-    assertThat(figure(view, "Layers", "client", 1).value()).isCloseTo(3, within(1e-6));
-    assertThat(figure(view, "Layers", "api-gw", 1).value()).isCloseTo(9, within(1e-6));
-    assertThat(figure(view, "Layers", "database", 1).value()).isCloseTo(27, within(1e-6));
-    assertThat(figure(view, "Layers", "database", 1).severity()).isEqualTo(Severity.PAGE);
+    assertThat(figure(view, "Storm Components", "client", 1).value()).isCloseTo(3, within(1e-6));
+    assertThat(figure(view, "Storm Components", "api-gw", 1).value()).isCloseTo(9, within(1e-6));
+    assertThat(figure(view, "Storm Components", "database", 1).value()).isCloseTo(27, within(1e-6));
+    assertThat(figure(view, "Storm Components", "database", 1).severity()).isEqualTo(Severity.PAGE);
     assertThat(view.panels().get(0).rows().get(0).figures().get(0).value())
         .as("the multiplier of the last hour's share sees nothing of it")
         .isCloseTo(1, within(1e-6));
@@ -79,7 +80,7 @@ class DashboardsTest {
 
     DashboardView view = dashboards.view("timeouts", store, NOW);
 
-    Row step = row(view, "Timeout ladder", "order -> database");
+    Row step = row(view, "Timeout Ladder", "order -> database");
     assertThat(step.figures().get(1).value()).isBetween(1.0, 1.2);
     assertThat(step.note()).startsWith("too short");
     assertThat(step.severity()).isEqualTo(Severity.ALERT);
@@ -102,6 +103,69 @@ class DashboardsTest {
         .as("the product, and then its factors")
         .extracting(row -> Math.round(1000 * row.figures().get(0).value()))
         .containsExactly(300L, 500L, 1000L, 600L, 1000L, 1000L);
+  }
+
+  @Test
+  void aStepIsNeverDriftAndDoesNotHideDrift() {
+    LongToDoubleFunction stepped =
+        millis -> millis / 1e3 + (millis > START && millis < START + 10 * SCRAPE ? 300 : 0);
+    series(stepped, "node_time_seconds", "instance", "stepped");
+    series(
+        millis -> stepped.applyAsDouble(millis) + 800e-9 * (millis - START),
+        "node_time_seconds",
+        "instance",
+        "both");
+    series(
+        millis -> (START + 0.6 * (millis - START)) / 1e3, "node_time_seconds", "instance", "slow");
+
+    assertThat(drift("stepped", START + 2 * SCRAPE)).as("too few samples").isNaN();
+    for (long at = START + 3 * SCRAPE; at < START + 20 * SCRAPE; at += 7_000) {
+      assertThat(drift("stepped", at)).isCloseTo(0, within(1e-7));
+      assertThat(drift("both", at)).isCloseTo(800e-6, within(1e-7));
+      assertThat(drift("slow", at)).isCloseTo(-0.4, within(1e-7));
+    }
+  }
+
+  @Test
+  void lateResponsesAreNotWithinTheTimeout() {
+    String[] path = {"service", "web", "destination", "db"};
+    counter(10, "messages_sent_total", path);
+    counter(9, "messages_received_total", path);
+    counter(6, "request_timeouts_total", path);
+    counter(4, "http_request_duration_seconds_count", path);
+
+    DashboardView timeouts = dashboards.view("timeouts", store, NOW);
+    DashboardView flow = dashboards.view("message-flow", store, NOW);
+
+    assertThat(figure(timeouts, "Timeout Outcome Matrix", "web -> db", 1).value())
+        .isCloseTo(0.4, within(1e-6));
+    assertThat(figure(flow, "Message Latency Distribution", "late", 0).value())
+        .isCloseTo(0.5, within(1e-6));
+  }
+
+  @Test
+  void aQuarantinedNodeIsNotPartitioned() {
+    series(millis -> 3, "store_down_members", "instance", "store-1");
+    series(millis -> 1, "quarantined_node", "instance", "store-1", "node", "store-0");
+
+    Panel partitioned = dashboards.view("truth-audit", store, NOW).panels().get(0);
+
+    assertThat(partitioned.rows().get(1).figures().get(0).value()).isEqualTo(2);
+  }
+
+  @Test
+  void aHalfOpenBreakerIsNotShownAsClosed() {
+    series(millis -> -1, "resilience4j_circuitbreaker_failure_rate", "name", "db");
+    series(millis -> 1, "resilience4j_circuitbreaker_state", "name", "db", "state", "half_open");
+
+    DashboardView view = dashboards.view("retry-storm", store, NOW);
+
+    assertThat(row(view, "Circuit Breaker Status", "db").note()).isEqualTo("half-open");
+  }
+
+  private double drift(String machine, long atMillis) {
+    return figure(dashboards.view("clock-skew", store, atMillis), "Node Clock Offsets", machine, 2)
+        .value();
   }
 
   private static Figure now(Panel heatmap, String machine) {

@@ -24,7 +24,7 @@ class TrendTest {
 
   private static Trend.Run run(String name, double skew, double helped, double storms) {
     return new Trend.Run(
-        name, Map.of(query("now"), skew, query("that helped"), helped, query("storms"), storms));
+        name, Map.of(query("current"), skew, query("successful"), helped, query("storms"), storms));
   }
 
   @Test
@@ -42,7 +42,17 @@ class TrendTest {
     assertThat(trend.panels().get(1).rows())
         .extracting(Row::note)
         .as("a larger share is better")
-        .containsExactly("", "better", "as before");
+        .containsExactly("", "better", "unchanged");
+  }
+
+  @Test
+  void figuresStoredUnderAFormerQueryAreStillShown() {
+    Trend.Run old = new Trend.Run("old", Map.of("max(mysql_slave_lag_seconds)", 9.0));
+    Trend.Run recent = new Trend.Run("recent", Map.of(TruthHealth.STALENESS, 1.0));
+
+    Row staleness = Trend.of("truth-audit", List.of(old, recent), 0).panels().get(2).rows().get(0);
+
+    assertThat(staleness.figures()).extracting(Figure::value).containsExactly(9.0, 1.0);
   }
 
   @Test

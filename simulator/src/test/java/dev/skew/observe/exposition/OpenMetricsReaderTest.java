@@ -61,23 +61,23 @@ class OpenMetricsReaderTest {
 
                 """))
         .containsExactly(
-            "a.om:1:15: a label's value has no closing '\"'",
-            "a.om:2:7: expected =\" and the label's value, got '='",
-            "a.om:3:20: label job is given twice",
+            "a.om:1:15: label value has no closing '\"'",
+            "a.om:2:7: expected =\" and a label value, got '='",
+            "a.om:3:20: duplicate label job",
             "a.om:4:4: expected a value, got 'one'",
-            "a.om:5:5: expected a space and a time behind the value, got the end of the line",
+            "a.om:5:5: expected a space and a timestamp after the value, got end of line",
             "a.om:7:6: up: a sample at 2000 ms must be later than the last one, at 2000 ms",
-            "a.om:8:7: expected the end of the line, or an exemplar, got ' '",
-            "a.om:9:11: 'number' is none of counter, gauge, histogram, summary, unknown, info,"
-                + " stateset, gaugehistogram",
-            "a.om:10:1: expected a metric's name, got the end of the line",
+            "a.om:8:7: expected end of line or an exemplar, got ' '",
+            "a.om:9:11: 'number' is not a metric type; expected one of counter,"
+                + " gauge, histogram, summary, unknown, info, stateset, gaugehistogram",
+            "a.om:10:1: expected a metric name, got end of line",
             "a.om:11:1: the last line must be # EOF");
   }
 
   @Test
   void nothingStandsBehindTheEnd() {
     assertThat(problems("# EOF\nup 1 1\n"))
-        .containsExactly("a.om:2:1: nothing may stand behind # EOF");
+        .containsExactly("a.om:2:1: unexpected data after # EOF");
   }
 
   private static TimeSeriesStore read(String text) throws IOException, OpenMetricsException {

@@ -21,7 +21,7 @@ class RuleLintTest {
         "up|always-fires|up > THRESHOLD",
         "a_ratio / b_ratio|always-fires|(a_ratio / b_ratio) > THRESHOLD",
         "x > 1 or y|always-fires|(x > 1 or y) > THRESHOLD",
-        "up[5m]|no-result|last_over_time(...), or another function of a range",
+        "up[5m]|no-result|last_over_time(...), or another range function",
         "a / b != 1|nan-fires|a / b != 1 and a / b == a / b",
         "x{a='1'} / x > 2|own-partner|sum(x{a=\"1\"}) / sum(x)",
         "rate(x{a='1'}[1m]) / rate(x[1m]) > 2|own-partner|sum(rate(x{a=\"1\"}[1m])) /"
@@ -82,9 +82,9 @@ class RuleLintTest {
     assertThat(findings)
         .extracting(Finding::toString)
         .containsExactly(
-            "rules.yml:4:85: groups[0].rules[0].annotations.a: is always empty: the expression"
-                + " leaves no label instance (lost-label)\n"
-                + "    better: ... by (instance) (...) in the expression");
+            "rules.yml:4:85: groups[0].rules[0].annotations.a: is always empty:"
+                + " the expression drops the label instance (lost-label)\n   "
+                + " suggestion: ... by (instance) (...) in the expression");
   }
 
   @Test

@@ -49,7 +49,7 @@ class EventLogTest {
     assertThat(line.writtenNanos()).isEqualTo(NOON + SimTime.SECOND + FIVE_MINUTES);
     assertThat(line.node()).isEqualTo("etcd-0");
     assertThat(line.line().level()).isEqualTo(Level.INFO);
-    assertThat(line.line().message()).isEqualTo("became leader in term 3");
+    assertThat(line.line().message()).isEqualTo("became leader at term 3");
     assertThat(line.line().fields())
         .isEqualTo("{\"node\":\"etcd-0\",\"from\":\"candidate\",\"role\":\"leader\",\"term\":3}");
   }

@@ -36,23 +36,22 @@ class RoutingTest {
                 assertThat(e.problems())
                     .extracting(Problem::toString)
                     .containsExactly(
-                        "am.yml:3:3: route: must take every alert; put the matchers on a route"
-                            + " below it",
-                        "am.yml:3:13: route.receiver: there is no receiver on-cal; did you mean"
-                            + " on-call?",
-                        "am.yml:4:13: route.group_by: '...' means all labels; leave the others out",
+                        "am.yml:3:3: route: the root route must not have matchers; move them"
+                            + " to a child route",
+                        "am.yml:3:13: route.receiver: unknown receiver on-cal; did you mean on-call?",
+                        "am.yml:4:13: route.group_by: '...' groups by all labels and cannot be"
+                            + " combined with other labels",
                         "am.yml:5:3: route.group_intervall: unknown key; did you mean"
                             + " group_interval?",
-                        "am.yml:6:20: route.repeat_interval: must be longer than nothing",
+                        "am.yml:6:20: route.repeat_interval: must be greater than 0",
                         "am.yml:9:17: route.routes[0].matchers[0]: must be matchers such as"
                             + " severity=\"page\" or team=~\"data|infra\", got severity",
-                        "am.yml:10:22: route.routes[1].match_re.job: is no regular expression:"
-                            + " error parsing regexp: missing closing ): `(?s)^(?:()$`",
+                        "am.yml:10:22: route.routes[1].match_re.job: invalid regular"
+                            + " expression: error parsing regexp: missing closing ): `(?s)^(?:()$`",
                         "am.yml:10:40: route.routes[1].group_wait: must be a duration such as 30s"
                             + " or 1h30m, got soon",
-                        "am.yml:13:9: receivers[1].name: there is another receiver of this name;"
-                            + " rename one",
-                        "am.yml:14:3: receivers[2]: needs name: by which routes call it"));
+                        "am.yml:13:9: receivers[1].name: duplicate receiver name; names must be unique",
+                        "am.yml:14:3: receivers[2]: name is required; routes refer to receivers by name"));
   }
 
   @Test

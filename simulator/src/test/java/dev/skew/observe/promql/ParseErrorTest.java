@@ -119,7 +119,7 @@ class ParseErrorTest {
 
   @Test
   void depthIsBoundedInEveryWayInWhichExpressionsNest() {
-    String deep = "expression nests deeper than 300 levels";
+    String deep = "expression nesting exceeds 300 levels";
 
     assertThatThrownBy(() -> Parser.parse("(".repeat(100_000), Mode.V2)).hasMessageContaining(deep);
     assertThatThrownBy(() -> Parser.parse("-".repeat(100_000) + "a", Mode.V2))
@@ -137,6 +137,7 @@ class ParseErrorTest {
   @Test
   void lengthIsBounded() {
     assertThatThrownBy(() -> Parser.parse(" ".repeat(200_000) + "1", Mode.V2))
-        .hasMessage("1:1: parse error: expression has 200001 characters, more than 131072");
+        .hasMessage(
+            "1:1: parse error: expression has 200001 characters, exceeding the limit of 131072");
   }
 }

@@ -13,7 +13,7 @@ class ScriptDirectivesTest {
     "a[1m], range vector from 19s to 1m step 20s, 6 _ 8, got [a 6@20000 8@60000]",
     "a[1m], range vector from 20s to 20s step 20s, 6, got [a 6@20000 8@60000]",
     "a[1m], range vector from 20s to 1m step 20s, 6 _ 8 9, got [a 6@20000 8@60000]",
-    "a[1m], range vector from 20s to 1m step 0, 6, the step must be positive",
+    "a[1m], range vector from 20s to 1m step 0, 6, step must be positive",
     "a[1m], range vector from x to 1m step 1s, 6, invalid directive",
     "a, range vector from 1m to 1m step 1s, 8, expected a range vector",
     "a, sunshine, 8, unknown directive 'expect sunshine'"

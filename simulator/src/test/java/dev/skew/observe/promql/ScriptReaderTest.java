@@ -23,7 +23,7 @@ class ScriptReaderTest {
   void whatIsNoCommandIsNamedWithItsLine() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("\n# fine\nevaluate 1"))
-        .withMessage("a.test:3: 'evaluate 1' is no command; load, clear and eval are");
+        .withMessage("a.test:3: 'evaluate 1' is not a command; expected load, clear or eval");
   }
 
   @Test
@@ -33,10 +33,10 @@ class ScriptReaderTest {
         .withMessageStartingWith("a.test:2: 1:6: parse error: unexpected \"}\" in label matching");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("load 1m\n  up 1 two"))
-        .withMessage("a.test:2: 'two' is no value");
+        .withMessage("a.test:2: 'two' is not a valid sample value");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("load 1m\n  up{a=\"}\" 1"))
-        .withMessageStartingWith("a.test:2: 'up{a=\"}\" 1' lacks a closing brace");
+        .withMessageStartingWith("a.test:2: 'up{a=\"}\" 1' is missing a closing brace");
   }
 
   @Test

@@ -105,11 +105,12 @@ class RuleTestFileTest {
 
     assertThatThrownBy(() -> RuleTestFile.read("t.yml", text, Mode.V3))
         .hasMessageContaining("t.yml:2:3: tests[0].intervall: unknown key; did you mean interval?")
-        .hasMessageContaining("t.yml:4:17: tests[0].input_series[0].series: is no series")
-        .hasMessageContaining("t.yml:5:25: tests[0].input_series[1].values: 'to' is no value")
-        .hasMessageContaining("t.yml:6:21: tests[0].alert_rule_test[0]: needs alertname")
+        .hasMessageContaining("t.yml:4:17: tests[0].input_series[0].series: invalid series")
+        .hasMessageContaining(
+            "t.yml:5:25: tests[0].input_series[1].values: 'to' is not a valid sample value")
+        .hasMessageContaining("t.yml:6:21: tests[0].alert_rule_test[0]: alertname is required")
         .hasMessageContaining("t.yml:6:33: tests[0].alert_rule_test[0].eval_time: must be a")
-        .hasMessageContaining("t.yml:7:29: tests[0].promql_expr_test[0].expr: is no PromQL");
+        .hasMessageContaining("t.yml:7:29: tests[0].promql_expr_test[0].expr: invalid PromQL");
   }
 
   private static RuleTestReport run(String tests) throws BadFileException {

@@ -53,7 +53,8 @@ class RuleTestWriterTest {
 
     String test = test("count_over_time(x[30s:15s]) == 3");
 
-    assertThat(test).contains("# A at 45s is left out: Prometheus 2 and 3 differ.\n");
+    assertThat(test)
+        .contains("# A at 45s is omitted: Prometheus 2 and 3 give different results.\n");
   }
 
   private void scrape(String series, long firstMillis, double... values) {

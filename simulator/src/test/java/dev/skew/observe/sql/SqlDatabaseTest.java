@@ -100,19 +100,19 @@ class SqlDatabaseTest {
 
     assertThat(database.ask(query, List.of("n1", "4")).rows()).containsExactly(List.of(3L));
     assertThatThrownBy(() -> database.ask(query, List.of("n1")))
-        .hasMessage("the query has 2 '?' and got 1 values for them");
+        .hasMessage("wrong number of values for '?' placeholders: expected 2, got 1");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "SELECT * FROM orders | 1:15: there is no table orders; there are writes",
-        "SELECT nod_id FROM writes | 1:8: there is no column nod_id; do you mean node_id,"
-            + " entity_id?",
+        "SELECT * FROM orders | 1:15: unknown table orders; expected one of writes",
+        "SELECT nod_id FROM writes | 1:8: unknown column nod_id; did you mean"
+            + " node_id, entity_id?",
         "SELECT 'é', foo(1) | 1:13: Scalar Function with name foo does not exist!",
         "SELEC 1 | 1:1: syntax error at or near \"SELEC\"",
-        "SELECT 1; SELECT 2 | one question at a time, got 2"
+        "SELECT 1; SELECT 2 | expected exactly one statement, got 2"
       })
   void aMistakeIsNamedWithItsPlace(String query, String problem) {
     assertThatThrownBy(() -> ask(query)).isInstanceOf(SqlQueryException.class).hasMessage(problem);
@@ -131,30 +131,31 @@ class SqlDatabaseTest {
         "CALL pragma_version()"
       })
   void onlyQuestionsAreAnswered(String statement) {
-    assertThatThrownBy(() -> ask(statement)).hasMessageStartingWith("only questions are answered");
+    assertThatThrownBy(() -> ask(statement))
+        .hasMessageStartingWith("only read-only statements are supported");
   }
 
   @Test
   void aQueryCannotWriteOnItsWay() {
     assertThatThrownBy(
             () -> ask("WITH gone AS (DELETE FROM writes RETURNING *) SELECT count(*) FROM gone"))
-        .hasMessage("nothing can be changed here: the tables are a record of what was");
+        .hasMessage("the database is read-only");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"read_csv('/etc/hostname')", "read_text('/etc/*')", "glob('/etc/*')"})
   void filesAreOutOfReach(String function) {
     assertThatThrownBy(() -> ask("SELECT * FROM " + function))
-        .hasMessageEndingWith("files and networks are out of reach");
+        .hasMessageEndingWith("file and network access is disabled");
   }
 
   @Test
   void aQueryThatCostsTooMuchIsGivenUp() {
     assertThatThrownBy(() -> ask("SELECT sum(a.range % 7) FROM range(100000000000) a"))
-        .hasMessage("given up after 1 s; ask for less");
+        .hasMessage("query timed out after 1 s; narrow the query");
     assertThatThrownBy(
             () -> ask("SELECT length(string_agg(repeat('x', 1000000), '')) FROM range(100000)"))
-        .hasMessage("needs more than 200 MB; ask for less");
+        .hasMessage("query exceeded the memory limit of 200 MB; narrow the query");
   }
 
   @ParameterizedTest
@@ -195,7 +196,7 @@ class SqlDatabaseTest {
     try (SqlDatabase cut =
         new SqlDatabase(List.of(new Writes(1200)), NOON, SMALL, Optional.empty())) {
       assertThat(cut.ask("SELECT count(*) FROM Writes", List.of()).hints())
-          .containsExactly("the oldest 1,200 rows of writes are no longer there");
+          .containsExactly("retention dropped the oldest rows of writes (1,200 dropped)");
     }
   }
 

@@ -37,7 +37,7 @@ class TableRetentionTest {
               List.of());
       assertThat(answer.rows().toString()).isEqualTo("[[5000, 7345, 12344]]");
       assertThat(answer.hints())
-          .containsExactly("the oldest 7,345 rows of things are no longer there");
+          .containsExactly("retention dropped the oldest rows of things (7,345 dropped)");
     }
   }
 

@@ -59,6 +59,6 @@ class LabelsTest {
   void aNameThatIsGivenTwiceIsRefused() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Labels.of("job", "a", "job", "b"))
-        .withMessage("label job is given twice");
+        .withMessage("duplicate label job");
   }
 }

@@ -170,7 +170,7 @@ class ScraperTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> add(ETCD_0, this::speak))
-        .withMessageContaining("is there already");
+        .withMessageContaining("already exists");
   }
 
   private void scrape(int times) {

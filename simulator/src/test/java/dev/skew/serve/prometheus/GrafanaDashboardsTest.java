@@ -122,7 +122,12 @@ class GrafanaDashboardsTest {
         Figure figure = row.figures().get(i);
         boolean isPast = panel.form() == Panel.Form.HEATMAP && i < row.figures().size() - 1;
         if (!figure.query().isEmpty() && !isPast) {
-          String legend = panel.form() == Panel.Form.FIGURES ? row.label() : "__auto";
+          String legend =
+              panel.form() == Panel.Form.FIGURES
+                  ? row.label()
+                  : panel.title().equals("Node Clock Offsets")
+                      ? "{{instance}} " + panel.columns().get(i)
+                      : "__auto";
           targets.putIfAbsent(figure.query(), new Target(legend, figure.unit()));
         }
       }
@@ -147,11 +152,25 @@ class GrafanaDashboardsTest {
             queries
                 .addObject()
                 .put("refId", String.valueOf((char) ('A' + queries.size() - 1)))
-                .put("expr", query)
+                .put("expr", target.unit() == Unit.RATE ? "1e6 * (" + query + ")" : query)
                 .put("legendFormat", target.legend()));
     String unit =
         targets.values().stream().findFirst().map(target -> word(target.unit())).orElse("none");
-    drawn.putObject("fieldConfig").putObject("defaults").put("unit", unit);
+    ObjectNode fields = drawn.putObject("fieldConfig");
+    fields.putObject("defaults").put("unit", unit);
+    char id = 'A';
+    for (Target target : targets.values()) {
+      if (!word(target.unit()).equals(unit)) {
+        ObjectNode override = fields.withArray("overrides").addObject();
+        override.putObject("matcher").put("id", "byFrameRefID").put("options", String.valueOf(id));
+        override
+            .putArray("properties")
+            .addObject()
+            .put("id", "unit")
+            .put("value", word(target.unit()));
+      }
+      id++;
+    }
     return drawn;
   }
 
@@ -161,7 +180,8 @@ class GrafanaDashboardsTest {
       case SHARE -> "percentunit";
       case SECONDS, OFFSET_SECONDS -> "s";
       case PER_SECOND -> "ops";
-      case COUNT, FACTOR, RATE -> "none";
+      case RATE -> "ppm";
+      case COUNT, FACTOR -> "none";
     };
   }
 }

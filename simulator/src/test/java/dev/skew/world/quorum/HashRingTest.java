@@ -85,7 +85,7 @@ class HashRingTest {
   @Test
   void settingsThatCannotWorkAreRefusedByName() {
     assertThatThrownBy(() -> new KeyspaceSettings.Replication(3, 4, 1))
-        .hasMessage("W and R must lie in 1 to N, got N 3, W 4, R 1");
+        .hasMessage("W and R must be between 1 and N, got N 3, W 4, R 1");
     assertThatThrownBy(() -> KeyspaceSettings.of("cart", Versioning.VECTOR_CLOCK).withCommitWait())
         .hasMessage("keyspace cart: commit-wait needs versions by timestamp, not vector-clock");
     assertThatThrownBy(

@@ -47,6 +47,47 @@ class RepairTest {
   }
 
   @Test
+  void lagIsTheAgeOfTheOldestMissedWriteUntilThePeerIsBack() {
+    for (Hints hints : List.of(Hints.DEFAULT, Hints.OFF)) {
+      StoreBench bench = bench(new Repair(false, 0, hints, Trees.DEFAULT, GRACE));
+      bench.isolate(2);
+      bench.put(0, KEY, "first");
+      assertThat(lag(bench)).as("in flight").isPositive().isEqualTo(bench.now());
+
+      bench.runFor(9 * SimTime.SECOND);
+      assertThat(lag(bench)).as("timed out").isEqualTo(bench.now());
+
+      bench.runFor(SimTime.MINUTE);
+      bench.put(0, KEY, "second");
+      bench.runFor(SimTime.MINUTE);
+      assertThat(lag(bench))
+          .isBetween(hints.windowNanos() > 0 ? bench.now() : SimTime.MINUTE, bench.now());
+
+      bench.heal();
+      bench.runFor(30 * SimTime.SECOND);
+      assertThat(lag(bench)).isZero();
+    }
+  }
+
+  @Test
+  void recoveredHintsAgeFromTheRestart() {
+    StoreBench bench = bench(Repair.DEFAULT);
+    bench.isolate(2);
+    bench.put(0, KEY, "v");
+    bench.runFor(SimTime.MINUTE);
+
+    bench.crash(0);
+    bench.restart(0);
+    bench.runFor(25 * SimTime.SECOND);
+
+    assertThat(lag(bench)).isEqualTo(25 * SimTime.SECOND);
+  }
+
+  private static long lag(StoreBench bench) {
+    return bench.store(0).replicationLagNanos(bench.now());
+  }
+
+  @Test
   void hintsForOneKeyBecomeOne() {
     StoreBench bench = bench(new Repair(false, 0, Hints.DEFAULT, Trees.OFF, GRACE));
     List<Integer> replicas = bench.replicasOf(KEY);
