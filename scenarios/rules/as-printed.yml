@@ -1,6 +1,6 @@
-# The alerts of the two operations pages, to the letter. Most of them never fire, fire always, or
-# fire late: ./skew check says why, and tests/as-printed.yml shows when each one fires. What to use
-# instead is in truth-health.yml and async-health.yml.
+# Example rules with known defects. Most never fire, always fire or fire late: `skew check
+# as-printed` explains why, and tests/findings.yml shows the time to detect. For working rules,
+# see truth-health.yml and async-health.yml.
 groups:
 - name: truth_health
   interval: 15s
@@ -31,12 +31,12 @@ groups:
     annotations:
       summary: "Clock skew {{ $value }}s on {{ $labels.instance }}"
 
-# Printed as conditions in words, with names that no exporter has.
+# Informal conditions that use metric names no exporter provides.
 - name: before_you_need_them
   interval: 15s
   rules:
   - alert: Clock_Skew_Critical
-    expr: max(ntp_offset) > 0.5 # printed as 500ms
+    expr: max(ntp_offset) > 0.5 # 500 ms
   - alert: Retry_Storm_Detected
     expr: retry_rate > baseline * 5
   - alert: Split_Brain_Active
@@ -46,9 +46,9 @@ groups:
   - alert: Message_Loss_Elevated
     expr: loss_rate > 0.001
   - alert: Clock_Drift_Trending
-    expr: drift_rate > 0.00005 # printed as 50ppm
+    expr: drift_rate > 0.00005 # 50 ppm
 
-# Printed as queries for early warning. As alerts they need a threshold first.
+# Dashboard queries used as alerts. Without a threshold, they fire for every series.
 - name: early_warning
   interval: 15s
   rules:

@@ -1,10 +1,11 @@
-# The asynchrony page's alerts as rules that fire. Warn goes to the team, page wakes someone.
+# Alerts for clocks, retries, leadership, message loss and timeouts. Severity warn notifies the
+# team; severity page pages the on-call engineer.
 groups:
 - name: clocks
   interval: 15s
   rules:
-  # What a clock says against when it was asked. The kernel's own offset stops at half a second, so
-  # that a clock that leapt by minutes looks nearly right there.
+  # Node time minus scrape time. The kernel offset is capped at 0.5 s, so it cannot show a clock
+  # that has been stepped by minutes.
   - record: instance:clock_skew:seconds
     expr: node_time_seconds - timestamp(node_time_seconds)
   - alert: ClockSkewHigh
@@ -12,19 +13,28 @@ groups:
     for: 1m
     labels: {severity: warn, team: infrastructure}
     annotations: &skew
-      summary: "The clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} off"
+      summary: "Clock on {{ $labels.instance }} is off by {{ $value | humanizeDuration }}"
       remedy: quarantine node
   - alert: ClockSkewHigh
     expr: abs(instance:clock_skew:seconds) > 0.5
     for: 30s
     labels: {severity: page, team: infrastructure}
     annotations: *skew
+  # Present for one evaluation after a step: the skew grew in one interval and then held still.
+  # Drift keeps growing, and a correction by the NTP daemon reduces the skew.
+  - record: instance:clock_step:seconds
+    expr: |
+      abs(instance:clock_skew:seconds offset 15s) - abs(instance:clock_skew:seconds offset 30s)
+      - 2 * abs(idelta(instance:clock_skew:seconds[5m])) > 0.02
+  # The NTP daemon mistakes a step for a frequency error, so ignore its estimate while it settles.
   - alert: ClockDriftTrending
-    expr: abs(node_timex_frequency_adjustment_ratio - 1) > 0.00005
+    expr: |
+      abs(node_timex_frequency_adjustment_ratio - 1
+        unless last_over_time(instance:clock_step:seconds[1h])) > 0.00005
     for: 10m
     labels: {severity: warn, team: infrastructure}
     annotations:
-      summary: "The clock of {{ $labels.instance }} drifts by more than 50 ppm"
+      summary: "Clock on {{ $labels.instance }} is drifting by more than 50 ppm"
       remedy: schedule maintenance of its time source
   - alert: ClockNotSynchronised
     expr: node_timex_sync_status == 0
@@ -41,13 +51,13 @@ groups:
     expr: |
       sum by (layer) (rate(requests_total{retry="true"}[1m]))
       / sum by (layer) (rate(requests_total[1m]))
-  # A storm that lasts becomes its own baseline: the share counts, and not how much it has grown.
+  # A sustained storm becomes its own baseline, so alert on the retry ratio, not on its growth.
   - alert: RetryStorm
     expr: layer:requests_retried:ratio_rate1m > 0.2
     for: 1m
     labels: {severity: warn, team: services}
     annotations: &storm
-      summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.layer }} are retries"
+      summary: "{{ $value | humanizePercentage }} of requests to {{ $labels.layer }} are retries"
       remedy: enable breakers
   - alert: RetryStorm
     expr: layer:requests_retried:ratio_rate1m > 0.5
@@ -62,7 +72,7 @@ groups:
     expr: sum by (job) (etcd_server_is_leader) > 1
     labels: {severity: page, team: infrastructure}
     annotations:
-      summary: "{{ $value }} members of {{ $labels.job }} say that they lead"
+      summary: "{{ $value }} members of {{ $labels.job }} claim leadership"
       remedy: halt non-critical writes
 
 - name: messages
@@ -75,7 +85,7 @@ groups:
     for: 1m
     labels: {severity: warn, team: network}
     annotations: &loss
-      summary: "{{ $value | humanizePercentage }} of all messages are lost"
+      summary: "{{ $value | humanizePercentage }} of messages are being lost"
       remedy: check the network
   - alert: MessageLossElevated
     expr: |
@@ -95,7 +105,7 @@ groups:
     for: 2m
     labels: {severity: warn, team: services}
     annotations:
-      summary: "Only {{ $value | humanizePercentage }} of the calls to {{ $labels.envoy_cluster_name }} come back in time"
+      summary: "Only {{ $value | humanizePercentage }} of requests to {{ $labels.envoy_cluster_name }} complete within the timeout"
       remedy: increase timeout
   - alert: LatencyHigh
     expr: |
@@ -104,5 +114,5 @@ groups:
     for: 1m
     labels: {severity: warn, team: services}
     annotations:
-      summary: "One in a hundred calls from {{ $labels.service }} to {{ $labels.destination }} takes {{ $value | humanizeDuration }}"
+      summary: "p99 latency from {{ $labels.service }} to {{ $labels.destination }} is {{ $value | humanizeDuration }}"
       remedy: increase timeout

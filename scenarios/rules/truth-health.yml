@@ -1,11 +1,11 @@
-# The truth page's alert table as rules that fire, over what the exporters of etcd and MySQL say.
-# Each row has its two thresholds: warn goes to the team, page wakes someone. The remedy is the one
-# that a scenario can apply by itself.
+# Alerts for quorums, replication lag, forks, Byzantine nodes, conflicts and version skew.
+# Severity warn notifies the team; severity page pages the on-call engineer. The remedy annotation
+# suggests the first mitigation.
 groups:
 - name: write_quorum
   interval: 15s
   rules:
-  # Members of the consensus group say by a code that they had no majority, the store by a result.
+  # etcd reports a lost quorum as a gRPC code, the quorum store as a result label.
   - record: job:writes_failed:ratio_rate2m
     expr: |
       sum by (job) (rate(grpc_server_handled_total{grpc_service="etcdserverpb.KV",
@@ -19,7 +19,7 @@ groups:
     for: 30s
     labels: {severity: warn, team: infrastructure}
     annotations: &writes
-      summary: "{{ $value | humanizePercentage }} of the writes to {{ $labels.job }} find no quorum"
+      summary: "{{ $value | humanizePercentage }} of writes to {{ $labels.job }} fail to reach quorum"
       remedy: increase timeout
   - alert: WriteQuorumFailures
     expr: job:writes_failed:ratio_rate2m > 0.01
@@ -30,7 +30,7 @@ groups:
 - name: consistency_lag
   interval: 15s
   rules:
-  # A replica with no time for its source has none for the exporter either: what it said last counts.
+  # An overloaded replica also misses scrapes, so use the last reported lag.
   - alert: ConsistencyLagHigh
     expr: quantile by (job) (0.99, last_over_time(mysql_slave_status_seconds_behind_master[2m])) > 3
     for: 1m
@@ -43,32 +43,32 @@ groups:
     for: 1m
     labels: {severity: page, team: data-platform}
     annotations: *lag
-  # A replica that has stopped has no lag: its series ends when it matters most.
+  # A stopped replica exports no lag series, so it needs its own alert.
   - alert: ReplicationStopped
     expr: mysql_slave_status_slave_sql_running == 0 or mysql_slave_status_slave_io_running == 0
     for: 30s
     labels: {severity: page, team: data-platform}
     annotations:
-      summary: "{{ $labels.instance }} replicates no more"
+      summary: "{{ $labels.instance }} has stopped replicating"
       remedy: scale read replicas
 
 - name: fork
   interval: 15s
   rules:
-  # A member that is cut off is scraped as before, so that up says nothing of it; one that is down
-  # or frozen has no series that could say that it has no leader.
+  # A partitioned member is still scraped, so up stays 1. A member that is down or paused exports
+  # no etcd_server_has_leader series. Check both.
   - alert: MemberWithoutLeader
     expr: up{job="etcd"} == 0 or etcd_server_has_leader == 0
     for: 30s
     labels: {severity: page, team: infrastructure}
     annotations:
-      summary: "{{ $labels.instance }} knows no leader"
+      summary: "{{ $labels.instance }} is down or has no leader"
       remedy: halt non-critical writes
   - alert: ForkDetected
     expr: sum by (job) (etcd_server_is_leader) > 1
     labels: {severity: warn, team: infrastructure}
     annotations: &fork
-      summary: "{{ $value }} members of {{ $labels.job }} say that they lead"
+      summary: "{{ $value }} members of {{ $labels.job }} claim leadership"
       remedy: halt non-critical writes
   - alert: ForkDetected
     expr: sum by (job) (etcd_server_is_leader) > 2
@@ -78,12 +78,12 @@ groups:
 - name: byzantine
   interval: 15s
   rules:
-  # Who lies is put into quarantine by a majority, and every member knows of it.
+  # A majority quarantines a Byzantine node, and every member exports that decision.
   - alert: ByzantineNode
     expr: count by (job) (count by (job, node) (quarantined_node)) > 0
     labels: {severity: warn, team: security}
     annotations: &byzantine
-      summary: "{{ $value }} of the members of {{ $labels.job }} said what the others deny"
+      summary: "Byzantine nodes quarantined in {{ $labels.job }}: {{ $value }}"
       remedy: quarantine node
   - alert: ByzantineNode
     expr: count by (job) (count by (job, node) (quarantined_node)) > 1
@@ -97,7 +97,7 @@ groups:
     expr: sum by (job) (increase(conflicts_manual_total[1d])) > 10
     labels: {severity: warn, team: data-platform}
     annotations: &conflicts
-      summary: "{{ $value | humanize }} conflicts of {{ $labels.job }} in a day need a person"
+      summary: "{{ $value | humanize }} conflicts in {{ $labels.job }} required a manual merge in the last 24h"
       remedy: review merge logic
   - alert: ManualConflicts
     expr: sum by (job) (increase(conflicts_manual_total[1d])) > 50
@@ -108,17 +108,17 @@ groups:
     for: 30s
     labels: {severity: page, team: data-platform}
     annotations:
-      summary: "{{ $labels.job }} has {{ $value | humanize }} conflicts a second"
+      summary: "{{ $labels.job }} has {{ $value | humanize }} conflicts per second"
       remedy: review merge logic
 
 - name: versions
   interval: 15s
   rules:
-  # Two are a deployment, if it ends.
+  # Two versions are normal during a rollout, but not for 30 minutes.
   - alert: VersionSkew
     expr: count by (job) (count by (job, app_version) (app_info)) > 1
     for: 30m
     labels: {severity: warn, team: release-engineering}
     annotations:
-      summary: "{{ $labels.job }} has run {{ $value }} versions side by side for half an hour"
+      summary: "{{ $labels.job }} has been running {{ $value }} versions for 30 minutes"
       remedy: finish the deployment

@@ -1,4 +1,4 @@
-# The hole: no exporter has a metric of this name (requests, for request).
+# Blind spot: the metric name has a typo (requests instead of request).
 groups:
 - name: users
   interval: 15s

@@ -1,4 +1,4 @@
-# The hole: who gets no answer at all has no latency.
+# Blind spot: requests that time out are missing from the latency histogram.
 groups:
 - name: users
   interval: 15s

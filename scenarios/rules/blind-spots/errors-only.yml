@@ -1,4 +1,4 @@
-# The hole: an answer that takes a second and a half is no error.
+# Blind spot: slow responses do not count as errors.
 groups:
 - name: users
   interval: 15s

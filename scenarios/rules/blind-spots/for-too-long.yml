@@ -1,4 +1,4 @@
-# The hole: users wait ten minutes before anybody hears of it.
+# Blind spot: the SLO is violated for ten minutes before the alert fires.
 groups:
 - name: users
   interval: 15s

@@ -1,4 +1,4 @@
-# The hole: there can be a leader who serves nobody.
+# Blind spot: a cluster can have a leader and still fail requests.
 groups:
 - name: users
   interval: 15s

@@ -1,4 +1,4 @@
-# The hole: nobody is paged while a member is down, which is taken for maintenance.
+# Blind spot: any member that is down is treated as maintenance and suppresses the page.
 groups:
 - name: users
   interval: 15s

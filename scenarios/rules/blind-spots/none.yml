@@ -1,4 +1,4 @@
-# No hole: a page when fewer than 98.56 % of the requests are answered within a second.
+# No blind spot: pages when fewer than 98.56 % of requests get a response within one second.
 groups:
 - name: users
   interval: 15s

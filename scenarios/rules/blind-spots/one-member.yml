@@ -1,4 +1,4 @@
-# The hole: only the first member is looked at.
+# Blind spot: only the first member is monitored.
 groups:
 - name: users
   interval: 15s

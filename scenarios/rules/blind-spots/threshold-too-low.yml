@@ -1,4 +1,4 @@
-# The hole: half of the requests may fail.
+# Blind spot: half of all requests can fail without an alert.
 groups:
 - name: users
   interval: 15s

@@ -1,4 +1,4 @@
-# The hole: a member that is cut off or slow is scraped as before.
+# Blind spot: a partitioned or slow member is still scraped successfully.
 groups:
 - name: users
   interval: 15s

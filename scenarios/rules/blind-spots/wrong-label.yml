@@ -1,4 +1,4 @@
-# The hole: the job is called client, not clients.
+# Blind spot: the job label is client, not clients.
 groups:
 - name: users
   interval: 15s

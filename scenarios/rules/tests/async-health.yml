@@ -1,9 +1,9 @@
-# What async-health.yml makes of the faults of the asynchrony page, each from 1m on.
+# Unit tests for async-health.yml.
 # Also runs with: promtool test rules async-health.yml
 rule_files: [../async-health.yml]
 evaluation_interval: 15s
 tests:
-- name: a clock leaps by five minutes
+- name: a clock is stepped by five minutes
   interval: 15s
   input_series:
   - {series: 'node_time_seconds{instance="n-1"}', values: '0+15x3 360+15x36'}
@@ -14,9 +14,9 @@ tests:
     alertname: ClockSkewHigh
     exp_alerts:
     - exp_labels: {instance: n-1, severity: page, team: infrastructure}
-      exp_annotations: {summary: The clock of n-1 is 5m 0s off, remedy: quarantine node}
+      exp_annotations: {summary: Clock on n-1 is off by 5m 0s, remedy: quarantine node}
 
-- name: three requests of four are retries, for good
+- name: a sustained retry storm with 75% retries
   interval: 15s
   input_series:
   - {series: 'requests_total{layer="db",retry="false"}', values: '0+100x400'}
@@ -27,11 +27,11 @@ tests:
     alertname: RetryStorm
     exp_alerts:
     - exp_labels: {layer: db, severity: warn, team: services}
-      exp_annotations: {summary: 75% of the requests to db are retries, remedy: enable breakers}
+      exp_annotations: {summary: 75% of requests to db are retries, remedy: enable breakers}
     - exp_labels: {layer: db, severity: page, team: services}
-      exp_annotations: {summary: 75% of the requests to db are retries, remedy: enable breakers}
+      exp_annotations: {summary: 75% of requests to db are retries, remedy: enable breakers}
 
-- name: one message in ten is lost between other instances
+- name: one message in ten is lost between two jobs
   interval: 15s
   input_series:
   - {series: 'messages_sent_total{job="a",instance="a-1"}', values: '0+100x40'}
@@ -41,9 +41,9 @@ tests:
     alertname: MessageLossElevated
     exp_alerts:
     - exp_labels: {severity: warn, team: network}
-      exp_annotations: {summary: 10% of all messages are lost, remedy: check the network}
+      exp_annotations: {summary: 10% of messages are being lost, remedy: check the network}
     - exp_labels: {severity: page, team: network}
-      exp_annotations: {summary: 10% of all messages are lost, remedy: check the network}
+      exp_annotations: {summary: 10% of messages are being lost, remedy: check the network}
 
 - name: half of all calls time out
   interval: 15s
@@ -55,4 +55,4 @@ tests:
     alertname: TimeoutEffectivenessLow
     exp_alerts:
     - exp_labels: {envoy_cluster_name: orders, severity: warn, team: services}
-      exp_annotations: {summary: Only 50% of the calls to orders come back in time, remedy: increase timeout}
+      exp_annotations: {summary: Only 50% of requests to orders complete within the timeout, remedy: increase timeout}

@@ -1,10 +1,10 @@
-# How long the printed alerts and those of upstream take, from the onset of a fault at 1m. Series
-# are scraped, and rules evaluated, every 15 s. A medal for detection needs less than 10 minutes.
+# Time to detect of as-printed.yml and upstream.yml for faults that start at 1m. The scrape and
+# evaluation intervals are 15 s. A drill medal requires detection within 10 minutes.
 # Also runs with: promtool test rules findings.yml
 rule_files: [../as-printed.yml, upstream.yml]
 evaluation_interval: 15s
 tests:
-- name: two of five members lose their leader, and are scraped as before
+- name: two of five members lose their leader but are still scraped
   interval: 15s
   input_series:
   - {series: 'up{job="etcd",instance="etcd-1"}', values: '1x160'}
@@ -22,7 +22,7 @@ tests:
   - {eval_time: 40m, alertname: etcdInsufficientMembers, exp_alerts: []}
   - {eval_time: 40m, alertname: etcdMembersDown, exp_alerts: []}
 
-- name: the same, where failures of peers carry a label that up lacks
+- name: two members lose their leader and peer failures carry a label that up lacks
   interval: 15s
   input_series:
   - {series: 'up{job="etcd",instance="etcd-1"}', values: '1x160'}
@@ -50,7 +50,7 @@ tests:
   - {eval_time: 1m45s, alertname: MySQLReplicationLag, exp_alerts: []}
   - {eval_time: 2m, alertname: MySQLReplicationLag, exp_alerts: [{exp_labels: {instance: r-1}}]}
 
-- name: a replica applies nothing any more, and its lag is gone
+- name: a replica stops and its lag series disappears
   interval: 15s
   input_series:
   - {series: 'mysql_slave_status_seconds_behind_master{instance="r-1"}', values: '0x3 stale'}
@@ -59,7 +59,7 @@ tests:
   - {eval_time: 2m45s, alertname: MySQLReplicationNotRunning, exp_alerts: []}
   - {eval_time: 3m, alertname: MySQLReplicationNotRunning, exp_alerts: [{exp_labels: {instance: r-1}}]}
 
-- name: two hundred conflicts a second
+- name: two hundred conflicts per second
   interval: 15s
   input_series:
   - {series: 'conflicts_total{job="store"}', values: '0x4 3000+3000x155'}
@@ -67,7 +67,7 @@ tests:
   - {eval_time: 13m30s, alertname: ConflictRateHigh, exp_alerts: []}
   - {eval_time: 13m45s, alertname: ConflictRateHigh, exp_alerts: [{exp_labels: {job: store}}]}
 
-- name: a clock gains 50 ms a minute
+- name: a clock gains 50 ms per minute
   interval: 15s
   input_series:
   - {series: 'node_ntp_offset_seconds{instance="n-1"}', values: '0x3 0+0.0125x156'}
@@ -85,7 +85,7 @@ tests:
   - {eval_time: 12m15s, alertname: NodeClockSkewDetected, exp_alerts: [{exp_labels: {instance: n-1}}]}
   - {eval_time: 40m, alertname: NodeClockNotSynchronising, exp_alerts: []}
 
-- name: a clock leaps by five minutes
+- name: a clock is stepped by five minutes
   interval: 15s
   input_series:
   - {series: 'node_ntp_offset_seconds{instance="n-1"}', values: '0x3 300x156'}

@@ -1,5 +1,5 @@
-# What truth-health.yml makes of the faults of the truth page, each from 1m on. The first alert of
-# each comes within the two minutes of a gold medal.
+# Unit tests for truth-health.yml. Faults start at 1m and, except for version skew, are detected
+# within two minutes.
 # Also runs with: promtool test rules truth-health.yml
 rule_files: [../truth-health.yml]
 evaluation_interval: 15s
@@ -15,9 +15,9 @@ tests:
     alertname: MemberWithoutLeader
     exp_alerts:
     - exp_labels: {job: etcd, instance: etcd-4, severity: page, team: infrastructure}
-      exp_annotations: {summary: etcd-4 knows no leader, remedy: halt non-critical writes}
+      exp_annotations: {summary: etcd-4 is down or has no leader, remedy: halt non-critical writes}
 
-- name: a member goes down, and takes its series with it
+- name: a member goes down and its series disappear
   interval: 15s
   input_series:
   - {series: 'up{job="etcd",instance="etcd-4"}', values: '1x3 0x36'}
@@ -28,9 +28,9 @@ tests:
     alertname: MemberWithoutLeader
     exp_alerts:
     - exp_labels: {job: etcd, instance: etcd-4, severity: page, team: infrastructure}
-      exp_annotations: {summary: etcd-4 knows no leader, remedy: halt non-critical writes}
+      exp_annotations: {summary: etcd-4 is down or has no leader, remedy: halt non-critical writes}
 
-- name: one write in fifty finds no quorum
+- name: one write in fifty fails to reach quorum
   interval: 15s
   input_series:
   - {series: 'grpc_server_handled_total{job="etcd",grpc_service="etcdserverpb.KV",grpc_method="Put",grpc_code="OK"}', values: '0+980x40'}
@@ -41,9 +41,9 @@ tests:
     alertname: WriteQuorumFailures
     exp_alerts:
     - exp_labels: {job: etcd, severity: warn, team: infrastructure}
-      exp_annotations: {summary: 2% of the writes to etcd find no quorum, remedy: increase timeout}
+      exp_annotations: {summary: 2% of writes to etcd fail to reach quorum, remedy: increase timeout}
     - exp_labels: {job: etcd, severity: page, team: infrastructure}
-      exp_annotations: {summary: 2% of the writes to etcd find no quorum, remedy: increase timeout}
+      exp_annotations: {summary: 2% of writes to etcd fail to reach quorum, remedy: increase timeout}
 
 - name: replicas are ten seconds behind, then one stops
   interval: 15s
@@ -64,9 +64,9 @@ tests:
     alertname: ReplicationStopped
     exp_alerts:
     - exp_labels: {job: mysql, instance: r-1, severity: page, team: data-platform}
-      exp_annotations: {summary: r-1 replicates no more, remedy: scale read replicas}
+      exp_annotations: {summary: r-1 has stopped replicating, remedy: scale read replicas}
 
-- name: two hundred conflicts a second
+- name: two hundred conflicts per second
   interval: 15s
   input_series:
   - {series: 'conflicts_total{job="store"}', values: '0x4 3000+3000x35'}
@@ -76,9 +76,9 @@ tests:
     alertname: ConflictRateHigh
     exp_alerts:
     - exp_labels: {job: store, severity: page, team: data-platform}
-      exp_annotations: {summary: store has 200 conflicts a second, remedy: review merge logic}
+      exp_annotations: {summary: store has 200 conflicts per second, remedy: review merge logic}
 
-- name: two nodes lie, and three say that they lead
+- name: two nodes are Byzantine and three claim leadership
   interval: 15s
   input_series:
   - {series: 'quarantined_node{job="store",instance="n-1",node="n-4"}', values: '_x5 1x35'}
@@ -116,5 +116,5 @@ tests:
     exp_alerts:
     - exp_labels: {job: store, severity: warn, team: release-engineering}
       exp_annotations:
-        summary: store has run 2 versions side by side for half an hour
+        summary: store has been running 2 versions for 30 minutes
         remedy: finish the deployment

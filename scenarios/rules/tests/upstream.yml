@@ -1,5 +1,5 @@
-# Rules that the makers of etcd, the node exporter and the MySQL exporter ship, in their words for
-# thresholds and spans: what the printed alerts are held against in upstream-findings.yml.
+# Alerts published by etcd, node_exporter and mysqld_exporter, with their original thresholds and
+# durations. findings.yml compares them with as-printed.yml.
 groups:
 - name: etcd
   rules:
