@@ -1,5 +1,5 @@
-# A sandbox as a data source. SKEW_URL is the server as Grafana reaches it, SKEW_SANDBOX the sandbox's
-# id, SKEW_TOKEN one of its tokens.
+# A sandbox as a data source. SKEW_URL is the server URL as seen from Grafana, SKEW_SANDBOX is
+# the sandbox ID, and SKEW_TOKEN is a token for that sandbox.
 apiVersion: 1
 datasources:
   - name: Skew

@@ -82,7 +82,7 @@ class MetricReferenceTest {
     EXPORTERS.put("Quorum store", StoreExporter.class);
     EXPORTERS.put("Services", ServiceExporter.class);
     EXPORTERS.put("Clients", ClientExporter.class);
-    EXPORTERS.put("In-house names", InHouseExporter.class);
+    EXPORTERS.put("Custom metrics", InHouseExporter.class);
   }
 
   /** What the queries that are printed on the operations pages read, but for {@code up}. */
@@ -154,7 +154,7 @@ class MetricReferenceTest {
     EXPORTERS.forEach(
         (title, exporter) -> {
           page.append("\n## ").append(title).append("\n\n");
-          page.append("| Name | Type | Labels | |\n|---|---|---|---|\n");
+          page.append("| Name | Type | Labels | Description |\n|---|---|---|---|\n");
           declaredBy(exporter).forEach(metric -> page.append(line(metric)));
         });
     return page.toString();

@@ -37,7 +37,7 @@ class SqlGuideTest {
   private static final Path GUIDE = Path.of("../docs/sql.md");
   private static final String LIST_OF_TABLES = "## Tables\n";
   private static final Pattern SCENARIO_OR_QUERY =
-      Pattern.compile("in `(scenarios/[\\w-]+\\.yaml)`:|```sql\\n(.*?)```", Pattern.DOTALL);
+      Pattern.compile("in `([\\w-]+)`:|```sql\\n(.*?)```", Pattern.DOTALL);
   private static final String CLASHING_KEY = "carts:key-2";
 
   /** The scenario that each query of the guide is about. */
@@ -52,7 +52,7 @@ class SqlGuideTest {
     while (found.find()) {
       if (found.group(1) != null) {
         scenario = found.group(1);
-        databases.put(scenario, recorded(scenario));
+        databases.put(scenario, recorded("scenarios/" + scenario + ".yaml"));
       } else {
         queries.put(found.group(2), scenario);
       }
@@ -171,7 +171,7 @@ class SqlGuideTest {
     StringBuilder list = new StringBuilder();
     for (List<?> table : any.ask("SHOW TABLES", List.of()).rows()) {
       list.append("\n### %s\n\n%s\n\n".formatted(table.get(0), table.get(1)));
-      list.append("| column | type | |\n| --- | --- | --- |\n");
+      list.append("| Column | Type | Description |\n| --- | --- | --- |\n");
       for (List<?> column : any.ask("DESCRIBE " + table.get(0), List.of()).rows()) {
         list.append("| `%s` | %s | %s |\n".formatted(column.get(0), column.get(1), column.get(3)));
       }
