@@ -21,8 +21,8 @@ class CommandReferenceTest {
       """
       # Commands
 
-      What `--help` prints, of every command. Scenarios are explained in
-      [scenarios/README.md](../scenarios/README.md), the commands of their timelines in
+      The `--help` output of every command. For the scenario format, see
+      [scenarios/README.md](../scenarios/README.md); for fault commands, see
       [faults.md](faults.md).
 
       `--model N` selects the version of the simulation model and overrides the scenario's `model`
@@ -37,6 +37,9 @@ class CommandReferenceTest {
   private static final List<String> COMMANDS =
       List.of(
           "run",
+          "list",
+          "show",
+          "init",
           "check",
           "replay",
           "fork",

@@ -69,7 +69,7 @@ class ExpectedAlertsTest {
     Answer answer = run("silent.yaml", "quick.yml");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--rules is for --alerts, or for a scenario that expects");
+    assertThat(answer.err()).contains("--rules requires --alerts or a scenario with alert");
   }
 
   private Answer run(String scenario, String rules, String... options) {

@@ -103,10 +103,12 @@ class ExportTest {
 
   @Test
   void whatCannotBeWrittenIsSaidBeforeTheRun() {
-    assertBad(run("--export", "xml"), "'xml' is none of openmetrics, promtool, parquet");
-    assertBad(run("--export", "parquet="), "'parquet=' is none of");
+    assertBad(
+        run("--export", "xml"),
+        "unknown format 'xml'; expected one of openmetrics, promtool, parquet");
+    assertBad(run("--export", "parquet="), "unknown format 'parquet='");
     assertBad(run("--export", "promtool"), "--export promtool tests the rules of --alerts; add it");
-    assertBad(run(export("openmetrics", "none/a.om")), "its folder does not exist");
+    assertBad(run(export("openmetrics", "none/a.om")), "its directory does not exist");
   }
 
   private static void assertBad(Answer answer, String problem) {

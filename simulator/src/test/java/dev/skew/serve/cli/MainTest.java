@@ -23,7 +23,7 @@ class MainTest {
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(answer.out())
         .contains("run", "check", "replay", "fidelity", "promql-test", "test-rules", "help")
-        .contains("Exit codes: 0 met, 1")
+        .contains("Exit codes: 0 passed, 1")
         .doesNotContain("warm-up");
   }
 
@@ -57,7 +57,7 @@ class MainTest {
     Answer answer = terminal.type();
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("Name a command").contains("Try: ./skew --help");
+    assertThat(answer.err()).contains("Missing command").contains("Try: ./skew --help");
   }
 
   @Test
@@ -106,8 +106,8 @@ class MainTest {
 
     assertThat(List.of(empty, wrong, absent))
         .allMatch(answer -> answer.exitCode() == ExitCode.BAD_INPUT && answer.out().isEmpty());
-    assertThat(empty.err()).contains("holds no recording");
+    assertThat(empty.err()).contains("no recordings found");
     assertThat(wrong.err()).contains("A_failover.csv");
-    assertThat(absent.err()).contains("is no folder");
+    assertThat(absent.err()).contains("not a directory");
   }
 }

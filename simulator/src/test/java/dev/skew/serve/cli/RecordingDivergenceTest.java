@@ -88,7 +88,7 @@ class RecordingDivergenceTest {
 
     Answer answer = open(command, recording.substring(0, recording.indexOf(":18000000000")));
 
-    assertThat(answer.err()).contains("not whole").doesNotContain("diverged");
+    assertThat(answer.err()).contains("incomplete recording").doesNotContain("diverged");
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
   }
 
@@ -118,7 +118,7 @@ class RecordingDivergenceTest {
 
     assertThat(answer.out())
         .contains(
-            "the cluster has no leader", "trace hash 60f10d27e06d35f5", "3 checkpoints equal");
+            "the cluster has no leader", "trace hash 60f10d27e06d35f5", "3 checkpoints verified");
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
   }
 
@@ -127,7 +127,7 @@ class RecordingDivergenceTest {
     Answer answer = open("replay", "\uFEFF" + record("3s").replace("\n", "\r\n \r\n"));
 
     assertThat(answer.err()).isEmpty();
-    assertThat(answer.out()).contains("the same history: 3 checkpoints equal");
+    assertThat(answer.out()).contains("3 checkpoints verified");
   }
 
   private String record(String until) throws IOException {

@@ -46,8 +46,8 @@ class RuleCommandsTest {
 
     assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(text.out())
-        .contains("rules.yml:1:45: groups[0].rules[0].expr: compares nothing")
-        .contains("better: x > THRESHOLD");
+        .contains("rules.yml:1:45: groups[0].rules[0].expr: has no condition")
+        .contains("suggestion: x > THRESHOLD");
     assertThat(json.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(json.out())
         .contains("\"problems\":[],\"findings\":[{\"check\":\"always-fires\",\"line\":1,")
@@ -61,7 +61,7 @@ class RuleCommandsTest {
     Answer answer = terminal.type("check", path("rules.yml"));
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("rules.yml:1:48: groups[0].rules[0].expr: is no PromQL");
+    assertThat(answer.err()).contains("rules.yml:1:48: groups[0].rules[0].expr: invalid PromQL");
   }
 
   @Test
@@ -101,7 +101,7 @@ class RuleCommandsTest {
     Answer answer = terminal.type("test-rules", path("tests.yml"));
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("tests.yml: rule_files: no file is named r*.yml");
+    assertThat(answer.err()).contains("tests.yml: rule_files: no file matches r*.yml");
   }
 
   private String path(String name) {

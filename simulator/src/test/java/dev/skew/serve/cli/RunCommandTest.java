@@ -49,7 +49,7 @@ class RunCommandTest {
         .contains("NOT MET  leader-changes at most 3\n           was 4")
         .contains("one-leader-per-term: etcd-0 and etcd-2 in 4\n               2.7 vote")
         .contains("Violations, the first 1 of 70")
-        .contains("FAILED: 1 expectation not met, 70 violations, the first one-leader-per-term");
+        .contains("FAILED: 1 expectation not met, 70 violations, first: one-leader-per-term");
   }
 
   @Test
@@ -58,7 +58,7 @@ class RunCommandTest {
     Answer seen = new Terminal(new FakeWorld()).watched().type("run", scenario);
 
     assertThat(piped.out()).doesNotContain("\u001b");
-    assertThat(seen.out()).contains("\u001b[32mpassed\u001b[0m");
+    assertThat(seen.out()).contains("\u001b[32mquiet, seed 1: passed\u001b[0m");
   }
 
   @Test
@@ -111,7 +111,9 @@ class RunCommandTest {
     Answer answer = new Terminal(new FakeWorld()).type("run", scenario, "--until", "1h");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--until must lie after 0s and not after 3s").contains("1h");
+    assertThat(answer.err())
+        .contains("--until must be greater than 0s and at most 3s")
+        .contains("1h");
   }
 
   @Test
@@ -133,7 +135,7 @@ class RunCommandTest {
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(answer.out()).isEmpty();
-    assertThat(answer.err()).contains(file).contains("its folder does not exist");
+    assertThat(answer.err()).contains(file).contains("its directory does not exist");
   }
 
   @Test
@@ -171,7 +173,7 @@ class RunCommandTest {
             new Terminal(new FakeWorld()).type("run", latin.toString()));
 
     assertThat(answers).allMatch(answer -> answer.exitCode() == ExitCode.BAD_INPUT);
-    assertThat(answers.get(0).err()).contains("is a folder");
+    assertThat(answers.get(0).err()).contains("is a directory");
     assertThat(answers.get(1).err()).contains("not UTF-8");
   }
 

@@ -86,7 +86,7 @@ class SweepTest {
     Answer sweep = new Terminal(world).type("run", scenario, "--seeds", "1..5");
 
     assertThat(single.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(single.out()).contains("not now  a split brain is seen");
+    assertThat(single.out()).contains("not hit  a split brain is seen");
     assertThat(sweep.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(sweep.out()).contains("met     in 1 run: a split brain is seen");
   }
@@ -140,7 +140,7 @@ class SweepTest {
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.INTERNAL_ERROR);
     assertThat(answer.err()).contains("seed 3: internal error: the world has ended");
-    assertThat(answer.out()).contains("Stopped early: 2 of 5 runs were done.");
+    assertThat(answer.out()).contains("Stopped early: 2 of 5 runs completed.");
     assertThat(answer.showsAStackTrace()).isFalse();
   }
 
@@ -161,7 +161,7 @@ class SweepTest {
             .type("run", scenario, "--seeds", "1..2", "--trace", folder.resolve("t").toString());
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--trace is for one run");
+    assertThat(answer.err()).contains("--trace requires a single run");
     assertThat(folder.resolve("t")).doesNotExist();
   }
 
