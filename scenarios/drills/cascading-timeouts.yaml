@@ -1,10 +1,10 @@
 name: cascading-timeouts-drill
-teaches: "a timeout ladder stands upside down, and the database is slow: whoever finds it sets the ladder right"
+teaches: a slow database exposes inverted timeouts; fix them with a timeout budget
 description: >
-  The playbook's cascading timeouts, for people to find. The database needs 0.6 seconds instead of 50
-  milliseconds and stays so; svc-order would wait for it, but the gateway gives svc-order only half a
-  second. Every order is given up, tried again and done for nobody. Timeouts of the sum of those
-  below and half as much again let the answers through.
+  A drill for the cascading-timeouts runbook. Database latency rises from 50 ms to 600 ms and stays
+  there. svc-order would wait long enough, but the gateway times out after 500 ms, so every request
+  is abandoned and retried while its work still runs. Setting each timeout to 1.5 times the sum of
+  the downstream timeouts restores service.
 start: 2026-11-01T03:00:00Z
 duration: 4m
 
@@ -43,8 +43,8 @@ timeline:
 
 drill:
   hints:
-    - where: "follow a request down, caller by caller: promql 'sum by (service, destination) (rate(messages_received_total[1m]))'"
-      what: "the database is slow, and the gateway gives up before svc-order does"
+    - where: "check each hop of the call chain: promql 'sum by (service, destination) (rate(messages_received_total[1m]))'"
+      what: the database is slow, and the gateway times out before svc-order does
 
 expect:
   - { measure: request-success, comparator: at-least, value: 99%, end: 20s }
@@ -52,4 +52,4 @@ expect:
     comparator: at-most
     value: 40%
     start: 2m
-    comment: it does not go away by itself
+    comment: the system does not recover without operator action

@@ -1,9 +1,9 @@
 name: duplicate-operations-drill
-teaches: "answers come after their callers have tried again: whoever finds it adds idempotency keys and patience"
+teaches: retries after timeouts duplicate writes; mitigate with idempotency keys and longer timeouts
 description: >
-  The playbook's duplicate operations, for people to find. The database becomes slower and stays so:
-  half of its answers come after the caller has given up and asked again, and every attempt has its
-  effect. Who is on call cannot make it faster, but can make its callers live with it.
+  A drill for the duplicate-operations runbook. The database slows down permanently. Half of its
+  responses arrive after the caller has timed out and retried, and every attempt takes effect. The
+  on-call engineer cannot speed up the database, but can make its callers tolerate the latency.
 start: 2026-11-01T03:00:00Z
 duration: 4m
 
@@ -45,11 +45,11 @@ timeline:
 drill:
   hints:
     - where: "compare first attempts with retries: promql 'sum by (layer, retry) (rate(requests_total[1m]))'"
-      what: "the database is slow, and its callers give up too early and ask again"
+      what: the database is slow, and its callers time out too early and retry
 
 expect:
   - measure: duplicate-effects
     comparator: at-least
     value: 100
-    comment: it does not go away by itself
+    comment: the system does not recover without operator action
   - { measure: attempt-success, comparator: at-most, value: 90%, start: 2m }

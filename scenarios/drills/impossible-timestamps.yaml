@@ -1,10 +1,10 @@
 name: impossible-timestamps-drill
-teaches: "a clock lives in another time: whoever finds it starts ntp again and sets the clock"
+teaches: one clock is five minutes ahead; restart NTP and step the clock
 description: >
-  The playbook's impossible timestamps, for people to find. The time daemon of one store dies, and its
-  clock is set five minutes ahead; neither comes back by itself. Profiles are versioned by vector
-  clocks, so that nothing is lost while somebody looks: with last-write-wins no speed would be
-  enough for gold.
+  A drill for the impossible-timestamps runbook. The NTP daemon on one store node stops and its
+  clock jumps five minutes ahead. Neither recovers automatically. Profiles use vector clocks, so no
+  writes are lost during the investigation; with last-write-wins, no response would be fast enough
+  for gold.
 start: 2026-11-01T03:00:00Z
 duration: 5m
 
@@ -34,7 +34,7 @@ timeline:
 drill:
   hints:
     - where: "compare the clocks: promql 'abs(node_ntp_offset_seconds) > 0.1'"
-      what: "the clock of one store is five minutes ahead, and nobody keeps it right"
+      what: the clock of one store node is five minutes ahead, and its NTP daemon is stopped
 
 expect:
   - measure: clock-skew
@@ -42,5 +42,5 @@ expect:
     value: 299s
     start: 65s
     continuous: true
-    comment: it does not go away by itself
+    comment: the system does not recover without operator action
   - invariant: acknowledged-writes

@@ -1,9 +1,9 @@
 name: multiple-leaders-drill
-teaches: "a leader that was cut off goes on leading: whoever compares terms ends the one with the lower term"
+teaches: a partitioned leader does not step down; compare terms and stop the stale leader
 description: >
-  The playbook's multiple leaders, for people to find. The members do not check whether their leader
-  still reaches a majority, so that one that is cut off leads on in its old term while the others
-  elect another. The cable is mended after a minute and a half.
+  A drill for the multiple-leaders runbook. CheckQuorum is disabled, so a partitioned leader keeps
+  its role in the old term while the majority elects a new leader. The partition heals after 90
+  seconds.
 start: 2026-11-01T03:00:00Z
 duration: 4m
 
@@ -31,8 +31,8 @@ timeline:
 
 drill:
   hints:
-    - where: "ask every member who leads, and in which term: etcdctl endpoint status --cluster -w table"
-      what: "a leader is cut off, and leads on in an old term"
+    - where: "compare leader status and term across members: etcdctl endpoint status --cluster -w table"
+      what: a partitioned member is still leader in an old term
 
 expect:
   - { measure: leaders-at-once, comparator: equal, value: 2 }

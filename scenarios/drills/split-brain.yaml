@@ -1,10 +1,10 @@
 name: split-brain-drill
-teaches: "two clusters acknowledge writes: whoever follows the split-brain runbook loses nothing"
+teaches: two clusters acknowledge writes; the split-brain runbook recovers without data loss
 description: >
-  The split-brain runbook, for people to follow. A cable breaks, and somebody on the far coast takes
-  the two members there for all that is left. Two clusters lead and acknowledge writes, after the
-  cable is mended too. Nothing ends that but the runbook: freeze, promote the majority, replay the
-  minority's WAL, take its members in again, resume.
+  A drill for the split-brain runbook. The link between two regions fails, and an operator in
+  us-east forces the two members there to form a new cluster. Both clusters acknowledge writes, even
+  after the partition heals. To recover, freeze writes, promote the majority, replay the minority's
+  WAL, rejoin its members and resume writes.
 start: 2026-11-01T09:00:00Z
 duration: 12m
 
@@ -29,7 +29,7 @@ workloads:
     mix: { linearizable: 40, write: 60 }
     route: nearest-region
     stop: 200s
-  # The far coast opens while it is cut off: nothing of it is under way when the cable breaks.
+  # Starts during the partition, so none of its requests are in flight when the link fails.
   - name: east
     target: consensus
     region: us-east
@@ -39,7 +39,7 @@ workloads:
     route: nearest-region
     start: 40s
     stop: 105s
-  # Reads what the far coast wrote, once all is over.
+  # Reads back the us-east writes after recovery.
   - name: audit
     target: consensus
     region: us-east
@@ -61,17 +61,17 @@ timeline:
 
 drill:
   hints:
-    - where: "ask every member who leads: etcdctl endpoint status --cluster -w table"
-      what: "two members are a cluster of their own, and both sides take writes"
+    - where: "compare leader status across members: etcdctl endpoint status --cluster -w table"
+      what: two members have formed a separate cluster, and both sides accept writes
 
 expect:
   - measure: leaders-at-once
     comparator: equal
     value: 2
     start: 2m
-    comment: it does not go away by itself
+    comment: the system does not recover without operator action
   - { invariant: committed-agreement, verdict: violated }
-  # What is lost while nobody does anything differs from seed to seed.
+  # Without operator action, the violations depend on the seed.
   - { invariant: linearizability, verdict: open }
   - { invariant: acknowledged-writes, verdict: open }
   - { invariant: leader-completeness, verdict: open }

@@ -1,11 +1,11 @@
-# A node that answers, and not with the truth. Restarting it would only destroy the evidence.
+# A node returns incorrect data. Do not restart it: that destroys the evidence.
 runbook: byzantine-node
-symptom: one node says what the others deny
+symptom: one node's responses contradict those of its peers
 alerts: [ByzantineNode]
 contact: Security
 escalation: "@security-oncall"
 steps:
-- do: Find out whose data differ from everybody else's
+- do: Identify the node whose data differs from its peers
   run: |
     SELECT unnest([fields->>'node', fields->>'peer']) AS store, count(*) AS differences
     FROM events
@@ -13,11 +13,11 @@ steps:
     GROUP BY store
     ORDER BY differences DESC;
   done: { typed: from events }
-- do: Send it no more requests
+- do: Stop routing requests to the node
   run: kubectl cordon $NODE
   done: { did: chaos node cordon }
-- do: Let nobody listen to it
-  why: The others agree by majority to read nothing from it and to count on it no more.
+- do: Quarantine the node
+  why: A majority of its peers must agree to stop reading from it and counting it toward quorums.
   run: kubectl drain $NODE --force
   done: { promql: 'count(quarantined_node) > count(up{job="store"}) / 2' }
-- do: Keep its disk and its logs for whoever looks into it
+- do: Preserve its disk and logs for the investigation

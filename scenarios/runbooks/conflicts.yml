@@ -1,17 +1,17 @@
-# Several versions of the same thing, and no rule that could make one of them.
+# Concurrent writes created siblings that no policy can merge.
 runbook: conflicts
-symptom: versions of one entity stand side by side and wait for a person
+symptom: entities have conflicting versions that require manual resolution
 alerts: [ManualConflicts, ConflictRateHigh]
 contact: Data Platform
 escalation: "@data-oncall"
 steps:
-- do: See what is in conflict
+- do: List the unresolved conflicts
   run: SELECT entity_id, count(*) AS versions FROM conflicts WHERE resolved_at IS NULL GROUP BY entity_id;
   done: { typed: from conflicts }
-- do: Merge what no policy can
-  why: A union loses nothing; --keep newest, longest or a node's own version does.
+- do: Merge the siblings manually
+  why: A union keeps all values; keeping the newest, the longest or one node's version loses data.
   run: chaos store merge --keyspace $KEYSPACE --keep union
   done:
     did: chaos store merge
     sql: SELECT max(resolved_at) FROM conflicts HAVING count(*) = count(resolved_at)
-- do: Review the policy that left them to you
+- do: Review the conflict resolution policy

@@ -1,35 +1,35 @@
-# A clock that is far off wins every conflict, or loses it.
+# With last-write-wins, a node with a large clock offset wins or loses every conflict.
 runbook: impossible-timestamps
-symptom: logs and records have dates that cannot be
+symptom: logs and records have timestamps in the future or out of order
 alerts: [ClockSkewHigh, ClockNotSynchronised, ClockDriftTrending]
 contact: Infrastructure
 escalation: "@infra-oncall"
 steps:
-- do: Find the machine whose clock is wrong
-  why: What the kernel says of its offset ends at half a second; this does not.
+- do: Identify the node with clock skew
+  why: The offset reported by the kernel is capped at 0.5s; this query shows the full offset.
   run: promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1'
   done: { typed: node_time_seconds }
-- do: Take it out of the balancers
-  why: The last write wins, and it stamps what nobody can write over.
+- do: Remove the node from load balancing
+  why: With last-write-wins, values with future timestamps cannot be overwritten.
   run: kubectl cordon $NODE
   done: { did: chaos node cordon }
-- do: Look at its time servers
+- do: Check its NTP peers
   run: ssh $NODE ntpq -p
   done: { typed: ntpq }
-- do: Start its time daemon
+- do: Restart its NTP daemon
   run: ssh $NODE sudo systemctl restart ntp
   done: { typed: systemctl restart }
-- do: Set the clock at once
-  why: The daemon alone waits for minutes before it steps a clock, and gives up on one far off.
+- do: Step the clock
+  why: The daemon waits for minutes before it steps a clock, and exits if the offset is too large.
   run: ssh $NODE sudo ntpdate -b pool.ntp.org
   done:
     did: chaos time ntp --state sync
     promql: max(abs(node_time_seconds - timestamp(node_time_seconds))) < 0.1
-- do: Restart its store
-  why: It never stamps earlier than it has before, until its process is a new one.
+- do: Restart the store process
+  why: The process never issues a timestamp lower than its last one until it restarts.
   run: kubectl delete pod $NODE
   done: { typed: delete pod }
-- do: Put it back into the balancers
+- do: Return the node to load balancing
   run: kubectl uncordon $NODE
   done: { did: chaos node uncordon }
 - do: Schedule maintenance of its time source

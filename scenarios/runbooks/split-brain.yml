@@ -1,47 +1,47 @@
-# Two sides of a cluster each go on alone, and both tell clients that their writes are safe.
+# Both sides of a partition operate independently and acknowledge writes.
 runbook: split-brain
-symptom: more than one member leads, or members know no leader
+symptom: the cluster has multiple leaders, or members have no leader
 alerts: [SplitBrainActive, ForkDetected, MemberWithoutLeader]
 contact: Infrastructure
 escalation: "@infra-oncall"
 steps:
 - do: Freeze all writes
-  why: Every write that another side takes has to be put right by hand later.
+  why: Every write accepted by the other side must be reconciled manually later.
   run: kubectl patch deployment api-server -p '{"spec":{"replicas":0}}'
   done: { did: chaos writes freeze }
-- do: Find out who follows whom
-  why: Members that follow one leader are a side; so are those that know none.
+- do: Identify the sides of the partition
+  why: Members with the same leader form one side, as do members with no leader.
   run: etcdctl endpoint status --cluster -w table
   done: { typed: endpoint status }
-- do: See which side has the majority
-  why: More than half of all members must be on it, and it must have gone on committing.
+- do: Determine which side has the majority
+  why: It must contain more than half of the members and have continued to commit.
   run: SELECT node_id, max(term), max(committed_index) FROM raft_log GROUP BY node_id;
   done: { typed: raft_log }
   choose: [clear, unclear]
-- do: Let the majority be the cluster
+- do: Promote the majority side
   if: clear
-  why: The members outside are stopped, so that nobody can write to them any more.
+  why: This stops the other members so that they accept no more writes.
   run: chaos raft promote --nodes $MAJORITY
   done:
     did: chaos raft promote --nodes
     promql: sum(etcd_server_is_leader) == 1
-- do: Compare what the sides hold
+- do: Compare the data on each side
   if: unclear
-  why: Equal hashes are equal data. Choose the side that clients have been told most by.
+  why: Equal hashes mean equal data. Choose the side with the most acknowledged writes.
   run: etcdctl endpoint hashkv --cluster
   done: { typed: endpoint hashkv }
-- do: Start one side as a new cluster
+- do: Force one side to form a new cluster
   if: unclear
-  why: Without a majority nobody can vote for it; what only the others hold is merged next.
+  why: No leader can be elected without a quorum. The next step recovers the other side's writes.
   run: chaos raft promote --force --nodes $CHOSEN
   done:
     did: chaos raft promote --force
     promql: sum(etcd_server_is_leader) == 1
-- do: Bring back what only the other side has
-  why: Its clients were told that these writes are safe. Keys that were changed since are left alone.
+- do: Replay the other side's WAL
+  why: These writes were acknowledged to clients. Keys that have changed since are skipped.
   run: chaos raft replay-wal --node $OTHER
   done: { did: chaos raft replay-wal }
-- do: Take the stopped members in again
+- do: Rejoin the stopped members
   run: chaos raft rejoin --nodes $MINORITY
   done:
     did: chaos raft rejoin
@@ -51,5 +51,5 @@ steps:
   done:
     did: chaos writes resume
     resolved: SplitBrainActive
-- do: Write the post-mortem
-  why: Who took a minority for the cluster, and what let them?
+- do: Write the postmortem
+  why: Establish how the minority became a separate cluster, and which safeguard was missing.

@@ -32,29 +32,31 @@ public final class ClaimReader {
   public Claim read(String who, long atNanos, String words) throws DrillSyntaxException {
     if (words.length() > LONGEST) {
       throw new DrillSyntaxException(
-          List.of("a claim may have %d characters, got %d".formatted(LONGEST, words.length())));
+          List.of(
+              "a claim is limited to %d characters, got %d".formatted(LONGEST, words.length())));
     }
     if (words.chars().anyMatch(each -> Character.isISOControl(each) && each != '\t')) {
-      throw new DrillSyntaxException(List.of("a claim holds control characters; type it as text"));
+      throw new DrillSyntaxException(List.of("a claim must not contain control characters"));
     }
     List<String> said =
         Arrays.stream(words.strip().split("[\\s,]+")).filter(word -> !word.isEmpty()).toList();
     if (said.isEmpty()) {
       throw new DrillSyntaxException(
-          List.of("a claim says what is wrong and where, as in partition etcd-3,etcd-4"));
+          List.of(
+              "empty claim; expected a fault class and nodes, such as partition etcd-3,etcd-4"));
     }
     List<String> problems = new ArrayList<>();
     TreeSet<String> nodes = new TreeSet<>();
     for (String word : said.subList(1, said.size())) {
       List<String> named = places.named(word);
       if (named.isEmpty()) {
-        problems.add("no node " + word + Nearest.hint(word, places.words()));
+        problems.add("unknown node \"" + word + "\"" + Nearest.hint(word, places.words()));
       }
       nodes.addAll(named);
     }
     FaultClass what = what(said.get(0), problems);
     if (what == null && said.size() > 1 && problems.isEmpty()) {
-      problems.add("nothing is wrong or something is; nothing takes no nodes");
+      problems.add("\"claim nothing\" takes no nodes; remove them or name a fault class");
     }
     if (!problems.isEmpty()) {
       throw new DrillSyntaxException(problems);
@@ -68,7 +70,7 @@ public final class ClaimReader {
       List<String> labels =
           new ArrayList<>(Arrays.stream(FaultClass.values()).map(FaultClass::label).toList());
       labels.add(NOTHING);
-      problems.add("no fault is called " + word + Nearest.hint(word, labels));
+      problems.add("unknown fault class \"" + word + "\"" + Nearest.hint(word, labels));
     }
     return known.orElse(null);
   }

@@ -79,12 +79,12 @@ public record DrillScript(DrillLog log, List<Typed> typed) {
     List<String> read(String line) {
       Matcher parts = LINE.matcher(line);
       if (!parts.matches() || !parts.group(1).matches(Quantities.DURATION_PATTERN)) {
-        return List.of("a line begins with its instant, as in 2m10s claim partition etcd-3");
+        return List.of("expected a time and a command, such as 2m10s claim partition etcd-3");
       }
       long atNanos = Quantities.duration(parts.group(1)).toNanos();
       if (atNanos >= scenario.duration().toNanos()) {
         return List.of(
-            "the run ends at %s, before %s"
+            "the time must be before the end of the run (%s), got %s"
                 .formatted(Quantities.duration(scenario.duration()), parts.group(1)));
       }
       String who = parts.group(2) == null ? NOBODY : parts.group(2);
@@ -101,7 +101,7 @@ public record DrillScript(DrillLog log, List<Typed> typed) {
           if (said.startsWith("chaos ")) {
             FaultGrammar.parse(said);
           } else if (Shell.isUnfinished(said)) {
-            return List.of("a line of the shell must end where it stands, got " + said);
+            return List.of("incomplete command; each command must fit on one line, got " + said);
           }
           typed.add(new Typed(atNanos, who, said));
         }

@@ -13,18 +13,18 @@ public enum FaultClass {
       "isolation"),
   DELAY(
       "delay",
-      "look at the slowest messages (dashboard message-flow)",
+      "check tail latency between nodes (dashboard message-flow)",
       "latency",
       "slow-network",
       "bandwidth"),
   LOSS(
       "message-loss",
-      "compare what was sent with what arrived (dashboard message-flow)",
+      "compare messages sent with messages received (dashboard message-flow)",
       "loss",
       "packet-loss",
       "corruption"),
-  DUPLICATES("duplicates", "count what arrives twice (dashboard message-flow)", "duplication"),
-  REORDERING("reordering", "look at retransmissions (dashboard message-flow)", "reorder"),
+  DUPLICATES("duplicates", "check for duplicate messages (dashboard message-flow)", "duplication"),
+  REORDERING("reordering", "check retransmissions (dashboard message-flow)", "reorder"),
   CLOCK(
       "clock-skew",
       "compare the clocks of all nodes (dashboard clock-skew, ntpq -p)",
@@ -36,36 +36,45 @@ public enum FaultClass {
       "leap-second"),
   VERSIONS(
       "mixed-versions",
-      "ask what everybody runs (dashboard truth-health, kubectl get pods)",
+      "compare the deployed versions (dashboard truth-health, kubectl get pods)",
       "versions",
       "version-skew",
       "deploy"),
   LIAR(
       "lying-node",
-      "look for answers that contradict each other (dashboard truth-health)",
+      "check for conflicting responses between nodes (dashboard truth-health)",
       "liar",
       "byzantine",
       "lie"),
   LAG(
       "replica-lag",
-      "ask the replicas how far they are (SHOW REPLICA STATUS)",
+      "check replication lag on each replica (SHOW REPLICA STATUS)",
       "lag",
       "replication-lag",
       "replication-stopped"),
   FAILOVER(
       "failover",
-      "ask the database's servers who takes writes, and whom they follow",
+      "check which MySQL server accepts writes, and the source of each replica",
       "promotion",
       "switchover"),
   CRASH(
-      "crash", "see who does not answer, or has not run for long (up)", "down", "restart", "power"),
-  PAUSE("pause", "look for a process that is there and does nothing", "frozen", "gc", "hang"),
-  SLOW_NODE("slow-node", "compare the processors of the nodes", "cpu"),
-  DISK("disk", "compare how long nodes take to sync", "slow-disk", "full-disk", "disk-full"),
-  OVERLOAD("overload", "compare the load with that of an hour ago (dashboard retry-storm)", "load"),
-  SLOW_SERVICE(
-      "slow-service", "follow a request down, and see who waits for whom (dashboard timeouts)"),
-  FAILING_SERVICE("failing-service", "follow a failed request down to the first error", "errors"),
+      "crash",
+      "check for targets that are down or restarted recently (promql up)",
+      "down",
+      "restart",
+      "power"),
+  PAUSE("pause", "check for a process that is running but unresponsive", "frozen", "gc", "hang"),
+  SLOW_NODE("slow-node", "compare CPU usage across nodes", "cpu"),
+  DISK("disk", "compare fsync latency across nodes", "slow-disk", "full-disk", "disk-full"),
+  OVERLOAD(
+      "overload",
+      "compare the request rate with its earlier level (dashboard retry-storm)",
+      "load"),
+  SLOW_SERVICE("slow-service", "check latency at each hop of the call chain (dashboard timeouts)"),
+  FAILING_SERVICE(
+      "failing-service",
+      "trace a failed request to the first service that returns an error",
+      "errors"),
   RETRY_STORM(
       "retry-storm", "compare attempts with requests (dashboard retry-storm)", "storm", "retries");
 

@@ -60,7 +60,7 @@ public final class Hints {
         return new Hint(asked, level, text(fault, level));
       }
     }
-    return new Hint(asked, 0, "there is nothing more to be told");
+    return new Hint(asked, 0, "no more hints are available");
   }
 
   private static String text(HiddenFault fault, int level) {
@@ -69,8 +69,8 @@ public final class Hints {
       case 2 -> fault.hint();
       default ->
           fault.nodes().isEmpty()
-              ? "it is everywhere"
-              : "it is at " + String.join(", ", fault.nodes());
+              ? "the fault is not specific to any node"
+              : "affected nodes: " + String.join(", ", fault.nodes());
     };
   }
 

@@ -76,7 +76,7 @@ final class Incident {
         line,
         classes,
         clue.map(Clue::where).orElse(what.whereToLook()),
-        clue.map(Clue::what).orElse("it is: " + what.label()),
+        clue.map(Clue::what).orElse("fault class: " + what.label()),
         sides(),
         beganNanos,
         resolvedNanos(signs));

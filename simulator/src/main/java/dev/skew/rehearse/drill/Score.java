@@ -22,19 +22,34 @@ public record Score(
     List<Judged> claims,
     List<Hints.Hint> hints) {
 
+  private static final String DETECTION = "finding ";
+  private static final String RESOLUTION = "mending ";
+  private static final String CALM = "keeping calm";
+  private static final String DATA = "keeping data";
+
   /** One of the medals, with what it is for. */
-  public record Earned(String what, Mark mark) {}
+  public record Earned(String what, Mark mark) {
+
+    /** The category as shown in reports; {@code what} is its stable name in JSON. */
+    public String label() {
+      return switch (what) {
+        case CALM -> "diagnosis";
+        case DATA -> "data loss";
+        default -> what.replace(DETECTION, "detection of ").replace(RESOLUTION, "resolution of ");
+      };
+    }
+  }
 
   /** Every medal: two for each fault, and those of the whole drill. */
   public List<Earned> earned() {
     List<Earned> all = new ArrayList<>();
     for (OfFault each : faults) {
       String fault = each.fault().what().label();
-      all.add(new Earned("finding " + fault, each.detection()));
-      all.add(new Earned("mending " + fault, each.resolution()));
+      all.add(new Earned(DETECTION + fault, each.detection()));
+      all.add(new Earned(RESOLUTION + fault, each.resolution()));
     }
-    calm.ifPresent(mark -> all.add(new Earned("keeping calm", mark)));
-    dataLoss.ifPresent(mark -> all.add(new Earned("keeping data", mark)));
+    calm.ifPresent(mark -> all.add(new Earned(CALM, mark)));
+    dataLoss.ifPresent(mark -> all.add(new Earned(DATA, mark)));
     return all;
   }
 

@@ -64,15 +64,16 @@ final class Scorer {
   private Mark detection(HiddenFault fault) {
     Optional<Claim> first = hints.finding(fault);
     if (first.isEmpty()) {
-      return new Mark(Medal.FAIL, Double.POSITIVE_INFINITY, "nobody found it");
+      return new Mark(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
     }
     Claim claim = first.get();
     double seconds = seconds(claim.atNanos() - fault.beganNanos());
     String evidence =
-        "%s said \"%s\" %s after it began".formatted(claim.who(), claim.line(), words(seconds));
+        "%s submitted \"%s\" %s after the fault started"
+            .formatted(claim.who(), claim.line(), words(seconds));
     double cost = hints.costSeconds(fault);
     if (cost > 0) {
-      evidence += ", and %s for hints".formatted(words(cost));
+      evidence += ", plus %s for hints".formatted(words(cost));
     }
     long wrong =
         log.claims().stream()
@@ -80,7 +81,7 @@ final class Scorer {
             .filter(each -> each.atNanos() <= claim.atNanos() && !isRight(each))
             .count();
     if (wrong > 0) {
-      evidence += ", and %s for wrong claims".formatted(words(wrong * WRONG_CLAIM_SECONDS));
+      evidence += ", plus %s for incorrect claims".formatted(words(wrong * WRONG_CLAIM_SECONDS));
     }
     double all = seconds + cost + wrong * WRONG_CLAIM_SECONDS;
     return new Mark(Medal.forDetection(all), all, evidence);
@@ -92,13 +93,13 @@ final class Scorer {
       return new Mark(
           Medal.FAIL,
           Double.POSITIVE_INFINITY,
-          "not all was well %s after it began, when the run ended".formatted(words(watched)));
+          "unresolved when the run ended, %s after the fault started".formatted(words(watched)));
     }
     double seconds = seconds(fault.resolvedNanos() - fault.beganNanos());
     return new Mark(
         Medal.forResolution(seconds),
         seconds,
-        "all was well %s after it began, and stayed so".formatted(words(seconds)));
+        "recovered %s after the fault started".formatted(words(seconds)));
   }
 
   /**
@@ -109,17 +110,22 @@ final class Scorer {
     long alarms = claims.stream().filter(claim -> claim.what() != null).count();
     int mistakes = Math.toIntExact(alarms) + log.hints().size() + (isHarmed ? 1 : 0);
     if (claims.isEmpty()) {
-      return new Mark(Medal.FAIL, 0, "nothing was wrong, and nobody said so");
+      return new Mark(Medal.FAIL, 0, "no fault occurred, but \"claim nothing\" was not submitted");
     }
     if (claims.get(claims.size() - 1).what() != null) {
-      return new Mark(Medal.FAIL, mistakes, "nothing was wrong, and the last word was an alarm");
+      return new Mark(
+          Medal.FAIL, mistakes, "no fault occurred; the last claim was a false positive");
     }
-    String evidence = "nothing was wrong, and it was said";
-    if (alarms + log.hints().size() > 0) {
-      evidence += ", after %d false alarms or hints".formatted(alarms + log.hints().size());
+    String evidence = "correctly reported that no fault occurred";
+    long penalties = alarms + log.hints().size();
+    if (penalties > 0) {
+      evidence +=
+          penalties == 1
+              ? ", after 1 false positive or hint"
+              : ", after %d false positives or hints".formatted(penalties);
     }
     if (isHarmed) {
-      evidence += ", but what was done put the cluster out of service";
+      evidence += ", but operator actions caused an outage";
     }
     return new Mark(Medal.afterMistakes(mistakes), mistakes, evidence);
   }

@@ -62,6 +62,16 @@ public record Review(
     /** The cluster itself. */
     CLUSTER;
 
+    /** The name shown in reports; {@link #label} is the stable value in JSON. */
+    String title() {
+      return switch (this) {
+        case TRUTH -> "scenario";
+        case SAID -> "trainee";
+        case DONE -> "action";
+        case ALERT, PAGE, CLUSTER -> label();
+      };
+    }
+
     String label() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -111,7 +121,7 @@ public record Review(
     for (AlertEpisode each : alerts.episodes()) {
       if (each.firedAtMillis().isPresent()) {
         long at = alerts.nanosAt(each.firedAtMillis().getAsLong());
-        all.add(new Moment(at, Source.ALERT, ReviewWords.alert(each) + " fires"));
+        all.add(new Moment(at, Source.ALERT, ReviewWords.alert(each) + " firing"));
       }
     }
     for (Page each : alerts.pages()) {
@@ -122,7 +132,7 @@ public record Review(
       }
     }
     for (Score.Judged each : score.claims()) {
-      String judged = each.isRight() ? ", which is right" : ", which is wrong";
+      String judged = each.isRight() ? " (correct)" : " (incorrect)";
       all.add(
           new Moment(
               each.claim().atNanos(),
@@ -130,7 +140,7 @@ public record Review(
               each.claim().who() + ": " + each.claim().line() + judged));
     }
     for (Hints.Hint each : score.hints()) {
-      String text = each.asked().who() + " asks for a hint: " + each.text();
+      String text = each.asked().who() + " requested a hint: " + each.text();
       all.add(new Moment(each.asked().atNanos(), Source.SAID, text));
     }
     all.sort(Comparator.comparingLong(Moment::atNanos));
@@ -139,7 +149,7 @@ public record Review(
 
   /** Whether a line of the run's timeline tells of a command, or of one of its steps. */
   private static boolean isOf(Report.TimelineEntry entry, TimedCommand command) {
-    String done = entry.text().replaceFirst("^over: ", "").replaceFirst(" {2}\\[.*", "");
+    String done = entry.text().replaceFirst("^(?:ended|over): ", "").replaceFirst(" {2}\\[.*", "");
     return entry.atNanos() >= command.atNanos() && command.line().contains(done);
   }
 

@@ -9,18 +9,20 @@ public final class ReviewMarkdown {
 
   public static String of(Review review) {
     StringBuilder text = new StringBuilder();
-    text.append("# After ").append(MarkdownText.escape(review.report().scenario())).append(": ");
+    text.append("# Debrief of ")
+        .append(MarkdownText.escape(review.report().scenario()))
+        .append(": ");
     text.append(review.score().medal().label()).append("\n\n");
     text.append(MarkdownText.escape(ReviewWords.summary(review.score())))
-        .append("\n\n## Medals\n\n");
-    row(text, "for", "medal", "why");
+        .append("\n\n## Scorecard\n\n");
+    row(text, "Category", "Medal", "Evidence");
     row(text, "---", "---", "---");
     for (Score.Earned each : review.score().earned()) {
-      row(text, each.what(), each.mark().medal().label(), each.mark().evidence());
+      row(text, each.label(), each.mark().medal().label(), each.mark().evidence());
     }
     if (!review.signs().isEmpty()) {
-      text.append("\n## What could be seen first\n\n");
-      row(text, "fault", "after", "alert", "where to look");
+      text.append("\n## Earliest signals\n\n");
+      row(text, "Fault", "Active after", "Alert", "First check");
       row(text, "---", "---", "---", "---");
       for (Sign each : review.signs()) {
         row(
@@ -32,7 +34,8 @@ public final class ReviewMarkdown {
       }
     }
     if (!review.worths().isEmpty()) {
-      text.append("\n## What each act was worth\n\nThe same drill without it:\n\n");
+      text.append(
+          "\n## Impact of operator actions\n\nOutcome of the drill without each" + " action:\n\n");
     }
     for (Worth each : review.worths()) {
       text.append("- ").append(ReviewWords.clock(each.act().atNanos())).append(' ');
@@ -40,10 +43,10 @@ public final class ReviewMarkdown {
       text.append(MarkdownText.escape(String.join("; ", ReviewWords.without(each)))).append('\n');
     }
     text.append("\n## Timeline\n\n");
-    row(text, "at", "from", "");
+    row(text, "Time", "Source", "Event");
     row(text, "---", "---", "---");
     for (Review.Moment each : review.timeline()) {
-      row(text, ReviewWords.clock(each.atNanos()), each.source().label(), each.text());
+      row(text, ReviewWords.clock(each.atNanos()), each.source().title(), each.text());
     }
     text.append("\nSeed ").append(review.report().seed()).append(", trace hash `");
     return text.append(review.report().traceHash()).append("`.\n").toString();

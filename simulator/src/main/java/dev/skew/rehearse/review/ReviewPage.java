@@ -24,8 +24,8 @@ public final class ReviewPage {
   private String write(Review review) {
     String title = escaped(review.report().scenario());
     String medal = review.score().medal().label();
-    page.append(HtmlPage.head("After " + review.report().scenario()))
-        .append("<header><h1>After ")
+    page.append(HtmlPage.head("Debrief of " + review.report().scenario()))
+        .append("<header><h1>Debrief of ")
         .append(title)
         .append("</h1>")
         .append("<p class=\"medal ")
@@ -46,18 +46,18 @@ public final class ReviewPage {
         .append(review.report().seed())
         .append(", trace hash <code>")
         .append(review.report().traceHash())
-        .append("</code>: the same history can be had again.</footer>\n</main>\n</html>\n");
+        .append("</code>.</footer>\n</main>\n</html>\n");
     return page.toString();
   }
 
-  /** When each fault was there, found and over, along the whole run. */
+  /** Duration of each fault, found and over, along the whole run. */
   private void strip(Review review) {
     double end = review.report().virtualNanos();
     int row = 0;
     int height = 26 * Math.max(1, review.score().faults().size());
     page.append("<svg viewBox=\"0 0 1000 ")
         .append(height)
-        .append("\" role=\"img\" aria-label=\"When each fault was there\">\n");
+        .append("\" role=\"img\" aria-label=\"Duration of each fault\">\n");
     for (Score.OfFault each : review.score().faults()) {
       HiddenFault fault = each.fault();
       double from = fault.beganNanos() / end * 1000;
@@ -79,7 +79,7 @@ public final class ReviewPage {
             String.format(
                 Locale.ROOT,
                 "<line x1=\"%1$.1f\" x2=\"%1$.1f\" y1=\"%2$d\""
-                    + " y2=\"%3$d\"><title>found</title></line>%n",
+                    + " y2=\"%3$d\"><title>Detected</title></line>%n",
                 found / end * 1000,
                 row,
                 row + 26));
@@ -90,11 +90,11 @@ public final class ReviewPage {
   }
 
   private void marks(Score score) {
-    page.append("<h2>Medals</h2>\n<table><tr><th>for<th>medal<th>why</tr>\n");
+    page.append("<h2>Scorecard</h2>\n<table><tr><th>Category<th>Medal<th>Evidence</tr>\n");
     for (Score.Earned each : score.earned()) {
       String medal = each.mark().medal().label();
       row(
-          escaped(each.what()),
+          escaped(each.label()),
           "<span class=\"" + medal + "\">" + medal + "</span>",
           escaped(each.mark().evidence()));
     }
@@ -113,8 +113,8 @@ public final class ReviewPage {
     if (review.signs().isEmpty()) {
       return;
     }
-    page.append("<h2>What could be seen first</h2>\n")
-        .append("<table><tr><th>fault<th>after<th>alert<th>where to look</tr>\n");
+    page.append("<h2>Earliest signals</h2>\n")
+        .append("<table><tr><th>Fault<th>Active after<th>Alert<th>First check</tr>\n");
     for (Sign each : review.signs()) {
       row(
           escaped(each.fault().what().label()),
@@ -129,7 +129,9 @@ public final class ReviewPage {
     if (review.worths().isEmpty()) {
       return;
     }
-    page.append("<h2>What each act was worth</h2>\n<p>The same drill without it:</p>\n<table>\n");
+    page.append(
+        "<h2>Impact of operator actions</h2>\n<p>Outcome of the drill without each"
+            + " action:</p>\n<table>\n");
     for (Worth each : review.worths()) {
       row(
           ReviewWords.clock(each.act().atNanos()),
@@ -163,7 +165,7 @@ public final class ReviewPage {
           .append("<td><span class=\"")
           .append(source)
           .append("\">")
-          .append(source)
+          .append(each.source().title())
           .append("</span><td>")
           .append(escaped(each.text()))
           .append("</tr>\n");

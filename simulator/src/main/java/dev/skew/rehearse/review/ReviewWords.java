@@ -21,13 +21,13 @@ final class ReviewWords {
   /** The drill in a sentence. */
   static String summary(Score score) {
     if (score.faults().isEmpty()) {
-      return "Nothing was wrong.";
+      return "No fault occurred.";
     }
     long found = score.faults().stream().filter(each -> isFinite(each.detection().value())).count();
     long mended =
         score.faults().stream().map(Score.OfFault::fault).filter(HiddenFault::isResolved).count();
     int count = score.faults().size();
-    return "%d %s: %d found, %d over at the end."
+    return "%d %s: %d detected, %d resolved."
         .formatted(count, count == 1 ? "fault" : "faults", found, mended);
   }
 
@@ -64,32 +64,33 @@ final class ReviewWords {
   }
 
   static String alert(Sign sign) {
-    return sign.atNanos().isPresent() ? sign.alert() : "none told of it";
+    return sign.atNanos().isPresent() ? sign.alert() : "no matching alert";
   }
 
   /** What would have been different without an act, the medals first. */
   static List<String> without(Worth worth) {
     List<String> all = new ArrayList<>();
     for (Worth.Difference each : worth.medals()) {
-      all.add("%s %s, as %s".formatted(each.what(), without(each), each.without().evidence()));
+      all.add("%s: %s (%s)".formatted(each.label(), without(each), each.without().evidence()));
     }
     for (MeasureDifference each : worth.measures()) {
       all.add(
-          "%s %s instead of %s".formatted(each.name(), amount(each.forked()), amount(each.base())));
+          "%s: %s instead of %s"
+              .formatted(each.name(), amount(each.forked()), amount(each.base())));
     }
-    return all.isEmpty() ? List.of("nothing notable would be different") : all;
+    return all.isEmpty() ? List.of("no notable difference") : all;
   }
 
   private static String without(Worth.Difference medal) {
     String other = medal.without().medal().label();
     return medal.with().medal() == medal.without().medal()
-        ? other + " too"
+        ? "still " + other
         : other + " instead of " + medal.with().medal().label();
   }
 
   private static String amount(@Nullable Number value) {
     if (value == null) {
-      return "nothing";
+      return "no data";
     }
     double number = value.doubleValue();
     return number == Math.rint(number)

@@ -37,6 +37,10 @@ public record Worth(TimedCommand act, List<Difference> medals, List<MeasureDiffe
   /** A medal as it was, and as it would have been. */
   public record Difference(String what, Mark with, Mark without) {
 
+    String label() {
+      return new Earned(what, with).label();
+    }
+
     boolean isNotable() {
       double larger = Math.max(with.value(), without.value());
       return with.medal() != without.medal()

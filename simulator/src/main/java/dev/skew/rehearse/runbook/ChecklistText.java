@@ -30,7 +30,7 @@ public final class ChecklistText {
     }
     if (!runbook.contact().isEmpty()) {
       text.append("Contact: ").append(runbook.contact());
-      text.append(runbook.escalation().isEmpty() ? "" : ", then " + runbook.escalation());
+      text.append(runbook.escalation().isEmpty() ? "" : "; escalation: " + runbook.escalation());
       text.append('\n');
     }
     return text.toString();
@@ -45,7 +45,7 @@ public final class ChecklistText {
     if (isBegun || item.state() == Checklist.State.NEXT) {
       line(text, step.why());
       line(text, step.command().isEmpty() ? "" : "$ " + step.command());
-      line(text, isBegun ? "done, and not yet seen to work" : "");
+      line(text, isBegun ? "action taken; waiting for verification" : "");
       line(text, step.done().isEmpty() ? "$ runbook " + runbook + " done " + number : "");
     }
     line(text, item.problem());

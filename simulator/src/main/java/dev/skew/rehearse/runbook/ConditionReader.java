@@ -63,7 +63,9 @@ final class ConditionReader {
     if (!help.startsWith("Usage: " + parts[0] + " FLAGS")
         && !help.startsWith("Usage: " + parts[0] + "\n")) {
       value.reject(
-          "must be an act that chaos --help lists, such as chaos writes freeze, got " + text);
+          "must be an operator action listed by chaos --help, such as chaos writes"
+              + " freeze, got "
+              + text);
       return act;
     }
     for (String flag : List.of(parts).subList(1, parts.length)) {
@@ -78,8 +80,8 @@ final class ConditionReader {
             line ->
                 value.reject(
                     line.isEmpty()
-                        ? "breaks something, which is not for people on call"
-                        : "must be as the audit log has it, without defaults: " + line));
+                        ? "must be an operator action, not a fault injection"
+                        : "must match the audit log entry, which omits default values: " + line));
     return act;
   }
 
@@ -105,11 +107,11 @@ final class ConditionReader {
     try {
       Expr expression = promql.parse(value.text());
       if (PromqlEngine.typeOf(expression) != ValueType.VECTOR) {
-        value.reject("must yield series while it is true, as the expression of an alert does");
+        value.reject("must return an instant vector, like an alert expression");
       }
       return new Condition.Promql(expression);
     } catch (PromqlParseException e) {
-      value.reject(e.offset(), "is no PromQL: " + e.reason());
+      value.reject(e.offset(), "is not valid PromQL: " + e.reason());
       return null;
     }
   }

@@ -259,7 +259,9 @@ final class Evidence {
       return nanosAt(instant.getEpochSecond() * SimTime.SECOND + instant.getNano());
     } catch (DateTimeException e) {
       throw new UnjudgedException(
-          "sql: must answer with the date since when it is so, got " + date);
+          "sql: the query must return the timestamp at which the condition became true,"
+              + " got "
+              + date);
     }
   }
 

@@ -44,14 +44,17 @@ final class RunbookReader {
   private Runbook runbook(YamlValue file) {
     Map<String, YamlValue> fields =
         file.fields("runbook", "symptom", "alerts", "contact", "escalation", "steps");
-    String name = needed(file, fields, "runbook", "the name by which it is called up");
+    String name = needed(file, fields, "runbook", "a name such as split-brain");
     YamlValue named = fields.get("runbook");
     if (named != null && !NAME.matcher(name).matches()) {
-      named.reject("must be lower-case letters, digits and -, such as split-brain, got " + name);
+      named.reject(
+          "must consist of lowercase letters, digits and hyphens, such as split-brain,"
+              + " got "
+              + name);
     }
     return new Runbook(
         name,
-        needed(file, fields, "symptom", "what somebody sees who needs it"),
+        needed(file, fields, "symptom", "a short description of the problem"),
         texts(fields.get("alerts")),
         text(fields, "contact"),
         text(fields, "escalation"),
@@ -62,7 +65,7 @@ final class RunbookReader {
       YamlValue map, Map<String, YamlValue> fields, String key, String meaning) {
     String text = text(fields, key);
     if (text.isEmpty()) {
-      map.reject("needs " + key + ": " + meaning);
+      map.reject("requires " + key + ": " + meaning);
     }
     return text;
   }
@@ -83,14 +86,14 @@ final class RunbookReader {
       Step step = step(each);
       if (!isBegun && step.isAwaited() && step.done().stream().noneMatch(Condition::isDeed)) {
         each.reject(
-            "is the first that ticks itself and needs did or typed: what is so when all is well"
-                + " would tick it before anything has gone wrong");
+            "is the first step with a done condition and requires did or typed; otherwise a"
+                + " healthy cluster would complete it before the incident");
       }
       isBegun |= !step.done().isEmpty();
       steps.add(step);
     }
     if (steps.isEmpty()) {
-      file.reject("needs steps: a list of what to do, each with do");
+      file.reject("requires steps: a list in which each item has a do key");
     }
     return steps;
   }
@@ -101,17 +104,18 @@ final class RunbookReader {
     YamlValue choose = fields.get("choose");
     boolean isNew = choices.stream().filter(answers::add).count() == choices.size();
     if (choose != null && (choices.size() < 2 || !isNew)) {
-      choose.reject("must be two answers or more that no other step has, such as [clear, unclear]");
+      choose.reject(
+          "must list at least two choices that no other step uses, such as [clear," + " unclear]");
     }
     YamlValue condition = fields.get("if");
     if (condition != null && !answers.contains(condition.text())) {
       condition.reject(
-          "must be an answer of a step before it, got "
+          "must be a choice from an earlier step, got "
               + condition.text()
               + (answers.isEmpty() ? "" : Nearest.hint(condition.text(), answers)));
     }
     return new Step(
-        needed(step, fields, "do", "what to do, in a few words"),
+        needed(step, fields, "do", "a short instruction"),
         text(fields, "why"),
         command(fields.get("run")),
         conditions.all(fields.get("done")),
@@ -122,7 +126,9 @@ final class RunbookReader {
   private String command(@Nullable YamlValue run) {
     String line = run == null ? "" : run.text().strip();
     if (run != null) {
-      complaints.apply(line).ifPresent(complaint -> run.reject("cannot be typed: " + complaint));
+      complaints
+          .apply(line)
+          .ifPresent(complaint -> run.reject("is not a valid shell command: " + complaint));
     }
     return line;
   }

@@ -32,8 +32,7 @@ import java.util.function.Consumer;
  */
 public final class Bastion implements AutoCloseable {
 
-  private static final Outcome TOO_LATE =
-      Outcome.refused("the run is over, and nothing can be changed any more");
+  private static final Outcome TOO_LATE = Outcome.refused("the run has ended and is read-only");
 
   /** Longer than any tool waits for its answer. */
   private static final long LONGEST_ANSWER_NANOS = 10 * SimTime.SECOND;
@@ -173,7 +172,7 @@ public final class Bastion implements AutoCloseable {
         if (run.isOver()) {
           turn = act.then().apply(TOO_LATE);
         } else if (!lines.element().permission().isGiven(act, run.performedCount())) {
-          turn = act.then().apply(Outcome.refused("only the trainer may break things"));
+          turn = act.then().apply(Outcome.refused("only the trainer can inject faults"));
         } else {
           await(act, perform(act.line()), run.nowNanos() + LONGEST_ANSWER_NANOS);
           return;

@@ -83,7 +83,9 @@ final class Dates {
       case '%' -> "%";
       default ->
           throw new IllegalArgumentException(
-              "%" + directive + " is not known here; known are %s %N %F %T %R %Y %m %d %H %M %S");
+              "%"
+                  + directive
+                  + " is not supported; expected one of %s %N %F %T %R %Y %m %d %H %M %S");
     };
   }
 }

@@ -44,7 +44,7 @@ record EtcdClient(
   static EtcdClient of(Hosts hosts, Flags flags, String fallback, @Nullable NodeId host) {
     String form = flags.get("simple", "w", "write-out");
     if (!List.of("simple", "table", "json").contains(form)) {
-      throw new IllegalArgumentException("-w takes simple, table or json here, got " + form);
+      throw new IllegalArgumentException("-w must be simple, table or json, got " + form);
     }
     String endpoints = flags.get(fallback, "endpoints");
     return new EtcdClient(

@@ -65,9 +65,11 @@ final class EtcdMembers {
     Optional<Machine> machine = hosts.named(name);
     if (machine.isEmpty() || !spare.contains(name)) {
       throw new IllegalArgumentException(
-          "no spare machine is called "
+          "unknown spare node \""
               + name
-              + (spare.isEmpty() ? ", and there is none at all" : "; there is " + spare));
+              + (spare.isEmpty()
+                  ? "\"; this scenario has no spare etcd nodes"
+                  : "\"; expected one of " + String.join(", ", spare)));
     }
     long id = EtcdCluster.id(machine.get().id());
     String group =

@@ -82,9 +82,8 @@ final class Etcdctl implements Tool {
       case "put", "del" ->
           Turn.fail(
               1,
-              "Error: etcdserver: permission denied\n"
-                  + "(clients own the keys, and their history is judged: who is on call only"
-                  + " reads)");
+              "Error: etcdserver: permission denied\n(keys are read-only in this shell: a"
+                  + " manual write would invalidate the consistency checks)");
       case "alarm" -> Turn.print(""); // no member of the sandbox raises one
       case "version" -> Turn.print("etcdctl version: 3.4.23\nAPI version: 3.4");
       default -> unknown("etcdctl", command, COMMANDS);

@@ -70,7 +70,7 @@ final class Expressions {
       StringBuilder hints = new StringBuilder();
       for (Finding each : findings) {
         hints.append(
-            "hint: %s%n      better: %s%n".formatted(each.problem().message(), each.better()));
+            "hint: %s%n      suggestion: %s%n".formatted(each.problem().message(), each.better()));
       }
       return hints.toString();
     } catch (BadFileException e) {

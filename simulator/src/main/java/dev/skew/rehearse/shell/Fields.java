@@ -38,7 +38,7 @@ final class Fields {
     } catch (UnknownFlagException e) {
       return Turn.fail(1, "cut: " + e.getMessage());
     }
-    return Turn.fail(1, "cut: knows -d CHARACTER with -f FIELDS, as cut -d, -f1,3-");
+    return Turn.fail(1, "cut: only -d CHARACTER and -f FIELDS are supported, as in cut -d, -f1,3-");
   }
 
   /** A line without the delimiter is kept whole. */
@@ -76,7 +76,9 @@ final class Fields {
     } catch (UnknownFlagException | PatternSyntaxException e) {
       return Turn.fail(2, "awk: " + e.getMessage());
     }
-    return Turn.fail(2, "awk: knows {print $1, $NF}, with /PATTERN/ before it and -F SEPARATOR");
+    return Turn.fail(
+        2,
+        "awk: only this form is supported: awk [-F SEPARATOR] '[/PATTERN/] {print $1," + " $NF}'");
   }
 
   private static Turn printed(Call call, Matcher program, String separator) {

@@ -58,7 +58,7 @@ final class Filters {
       case "-w" -> Turn.print(String.valueOf(words));
       case "-c", "-m" -> Turn.print(String.valueOf(input.length()));
       case "" -> Turn.print("%7d %7d %7d".formatted(lines(call).size(), words, input.length()));
-      default -> Turn.fail(1, "wc: knows -l, -w and -c");
+      default -> Turn.fail(1, "wc: only -l, -w and -c are supported");
     };
   }
 
@@ -75,7 +75,7 @@ final class Filters {
           lines(call).stream().sorted(flags.has("r") ? order.reversed() : order);
       return print(flags.has("u") ? sorted.distinct() : sorted);
     } catch (UnknownFlagException | NumberFormatException e) {
-      return Turn.fail(2, "sort: knows -n, -r, -u and -k COLUMN");
+      return Turn.fail(2, "sort: only -n, -r, -u and -k COLUMN are supported");
     }
   }
 
@@ -100,7 +100,7 @@ final class Filters {
   static Turn uniq(Call call) {
     boolean isCounted = call.words().equals(List.of("-c"));
     if (!isCounted && !call.words().isEmpty()) {
-      return Turn.fail(1, "uniq: knows -c");
+      return Turn.fail(1, "uniq: only -c is supported");
     }
     List<String> kept = new ArrayList<>();
     List<Integer> counts = new ArrayList<>();
@@ -134,7 +134,7 @@ final class Filters {
         found = found.stream().flatMap(node -> step(node, steps)).toList();
       }
       if (end != steps.regionEnd()) {
-        return Turn.fail(3, "jq: only paths are understood here, as .[].Status.leader");
+        return Turn.fail(3, "jq: only paths are supported, such as .[].Status.leader");
       }
       StringBuilder out = new StringBuilder();
       for (JsonNode node : found) {
@@ -146,7 +146,7 @@ final class Filters {
       }
       return Turn.print(out.toString());
     } catch (JsonProcessingException e) {
-      return Turn.fail(2, "jq: error: the input is no JSON; most tools have -o json or -w json");
+      return Turn.fail(2, "jq: error: input is not valid JSON; with etcdctl, use -w json");
     }
   }
 

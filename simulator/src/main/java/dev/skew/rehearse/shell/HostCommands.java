@@ -101,9 +101,6 @@ final class HostCommands {
   static Turn onAMachine(Call call) {
     return Turn.fail(
         1,
-        call.tool()
-            + ": this is the bastion, whose clock and network are well; type it on a machine:"
-            + " ssh NODE "
-            + call.tool());
+        call.tool() + ": not available on the bastion; run it on a node: ssh NODE " + call.tool());
   }
 }

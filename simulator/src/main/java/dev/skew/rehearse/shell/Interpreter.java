@@ -43,7 +43,7 @@ final class Interpreter {
    */
   Turn run(String line, @Nullable NodeId host, int depth) {
     if (depth > DEEPEST) {
-      return Turn.fail(BAD_SYNTAX, "skew: this line runs itself again and again");
+      return Turn.fail(BAD_SYNTAX, "skew: maximum command nesting depth exceeded");
     }
     try {
       return goOn(new Place(host, depth), ScriptReader.read(line).pipelines(), ShellAnswer.NOTHING);
@@ -59,7 +59,7 @@ final class Interpreter {
     ShellAnswer soFar = before;
     for (int i = 0; i < pipelines.size(); i++) {
       if (soFar.out().length() + soFar.err().length() > MOST_CHARACTERS) {
-        return Turn.fail(1, "skew: too much was printed; ask for less, with head or tail");
+        return Turn.fail(1, "skew: output limit exceeded; filter with head or tail");
       }
       if (!pipelines.get(i).join().allows(soFar.exitCode())) {
         continue;
@@ -111,7 +111,7 @@ final class Interpreter {
       String word = words.get(at++);
       int equals = word.indexOf('=');
       if (word.length() > ScriptReader.LONGEST) {
-        return Turn.fail(1, "skew: the value of a variable is too long");
+        return Turn.fail(1, "skew: variable value is too long");
       }
       if (equals > 0) {
         variables.put(word.substring(0, equals), word.substring(equals + 1));

@@ -76,7 +76,7 @@ final class Kubectl implements Tool {
     String format = flags.get("", "o", "output");
     boolean isWide = format.equals("wide");
     if (!format.isEmpty() && !isWide) {
-      return Turn.fail(1, "error: -o takes wide here, got " + format);
+      return Turn.fail(1, "error: only -o wide is supported, got " + format);
     }
     if (what.isPod()) {
       return what.name().isEmpty()
@@ -106,7 +106,7 @@ final class Kubectl implements Tool {
     return Turn.fail(
         1,
         kind.isEmpty()
-            ? "error: you must specify the type of resource to get; known are "
+            ? "error: you must specify the type of resource to get; expected one of "
                 + String.join(", ", KINDS)
             : "error: the server doesn't have a resource type \"%s\"%s"
                 .formatted(kind, Nearest.hint(kind, KINDS)));
@@ -119,7 +119,7 @@ final class Kubectl implements Tool {
     }
     return what.isPod()
         ? resources.pod(what.name(), pod -> Turn.print(text.describePod(pod)))
-        : Turn.fail(1, "error: only pods and nodes can be described here");
+        : Turn.fail(1, "error: describe supports only pods and nodes");
   }
 
   /** What the pod's own program has written, dated by its own clock. */
@@ -145,7 +145,11 @@ final class Kubectl implements Tool {
     }
     long dropped = hosts.premises().droppedLogLines(pod.id().name());
     if (dropped > 0) {
-      String hint = "hint: " + dropped + " older lines of this pod are no longer retained\n";
+      String hint =
+          "hint: "
+              + dropped
+              + (dropped == 1 ? " older line of this pod is" : " older lines of this pod are")
+              + " no longer retained\n";
       return Turn.done(ShellAnswer.of(out.toString()).withHints(hint));
     }
     return Turn.print(out.toString());

@@ -36,7 +36,7 @@ final class KubectlChanges {
   /** {@code kill -TERM 1}: a leader hands over before it ends. Who ends is started again. */
   static Turn kill(Machine pod, List<String> command) {
     if (!command.get(command.size() - 1).equals("1")) {
-      return Turn.fail(1, "kill: the only process in a container is 1");
+      return Turn.fail(1, "kill: no such process; the container runs only PID 1");
     }
     boolean isLeader =
         pod.handle() != null
@@ -96,15 +96,14 @@ final class KubectlChanges {
             pod ->
                 change(
                     "chaos node restart --nodes " + pod.id(), "pod \"" + pod.id() + "\" deleted"))
-        : Turn.fail(1, "error: only pods can be deleted here, as kubectl delete pod etcd-0");
+        : Turn.fail(1, "error: delete supports only pods, as in kubectl delete pod etcd-0");
   }
 
   Turn patch(Named what, String patch) {
     Matcher replicas = REPLICAS.matcher(patch);
     return replicas.find()
         ? scale(what, replicas.group(1), "patched")
-        : Turn.fail(
-            1, "error: only replicas can be patched here, as '{\"spec\":{\"replicas\":0}}'");
+        : Turn.fail(1, "error: patch supports only replicas, as in '{\"spec\":{\"replicas\":0}}'");
   }
 
   /**
@@ -138,7 +137,8 @@ final class KubectlChanges {
     if (!what.name().equals("mysql") || more < 1 || more > spares.size()) {
       return Turn.fail(
           1,
-          "error: %s has %d replicas, and there are no machines for %d"
+          ("error: cannot scale %s from %d to %d; only api-server can be scaled freely,"
+                  + " and mysql up to its spare nodes")
               .formatted(what.name(), pods.size(), count));
     }
     return change(

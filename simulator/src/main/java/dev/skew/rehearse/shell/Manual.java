@@ -28,116 +28,113 @@ final class Manual {
   static {
     page(
         "etcdctl",
-        "the consensus group, member by member",
+        "inspect and manage the etcd cluster",
         """
         etcdctl endpoint status [--cluster] [-w table|json|simple]
         etcdctl endpoint health [--cluster] [-w table|json|simple]
-        etcdctl endpoint hashkv [--cluster]      the same where members hold the same
+        etcdctl endpoint hashkv [--cluster]      compare data hashes across members
         etcdctl member list [-w table|json|simple]
-        etcdctl member remove MEMBER_ID          for good; a majority of the others must be up
-        etcdctl member add NAME --peer-urls=URL  a spare machine
+        etcdctl member remove MEMBER_ID          permanent; requires a quorum of the other members
+        etcdctl member add NAME --peer-urls=URL  add a spare node
         etcdctl move-leader MEMBER_ID
         etcdctl get KEY [END] [--prefix] [--keys-only] [--limit=N] [--consistency=s] [-w json]
-          --endpoints=http://etcd-0:2379,...   whom to ask; all of them from the bastion
-          --command-timeout=5s                 how long to wait for each
+          --endpoints=http://etcd-0:2379,...   members to query (default on the bastion: all)
+          --command-timeout=5s                 timeout per endpoint
         """);
     page(
         "kubectl",
-        "machines, and what runs on them",
+        "inspect and manage nodes and pods",
         """
         kubectl get pods|nodes|deployments|statefulsets [NAME] [-l app=etcd] [-o wide]
         kubectl describe pod|node NAME
         kubectl logs POD [--tail=N]
         kubectl exec [-it] POD -- COMMAND       etcdctl, ntpq, date, kill -TERM 1 ...
-        kubectl cordon|uncordon NODE            out of the balancers, and back
-        kubectl drain NODE [--force]            a store: into quarantine as well
-        kubectl delete pod POD                  it is started again
+        kubectl cordon|uncordon NODE            remove from or return to load balancing
+        kubectl drain NODE [--force]            cordon and quarantine a store node
+        kubectl delete pod POD                  restart the pod
         kubectl rollout status|restart|undo statefulset/NAME
-        kubectl scale deployment api-server --replicas=0     clients' writes are frozen
+        kubectl scale deployment api-server --replicas=0     freeze client writes
         kubectl patch deployment api-server -p '{"spec":{"replicas":0}}'
         """);
     page(
         "ping",
-        "whether a machine can be reached, and how long that takes",
+        "check reachability and round-trip time",
         "ssh NODE ping [-c N] [-i SECONDS] OTHER\n");
     page(
         "curl",
-        "what a process has under HTTP",
+        "request a health or metrics endpoint",
         """
         curl http://etcd-0:2379/health
-        curl -s http://NODE:9100/metrics | grep PATTERN     as it was scraped last
-          -m SECONDS                                        how long to wait
+        curl -s http://NODE:9100/metrics | grep PATTERN     values from the last scrape
+          -m SECONDS                                        timeout (default: 5)
         """);
-    page("ntpq", "time servers, as a machine sees them", "ssh NODE ntpq -p\n");
-    page("chronyc", "the same in chrony's words", "ssh NODE chronyc tracking|sources\n");
+    page("ntpq", "list a node's NTP peers", "ssh NODE ntpq -p\n");
+    page("chronyc", "show NTP status in chrony format", "ssh NODE chronyc tracking|sources\n");
     page(
         "date",
-        "a machine's clock",
+        "show or set a node's clock",
         "ssh NODE date [+FORMAT]\nssh NODE sudo date -s '+30 seconds'\n");
-    page(
-        "ntpdate",
-        "sets a clock to a server's time at once",
-        "ssh NODE sudo ntpdate -b pool.ntp.org\n");
+    page("ntpdate", "step a node's clock to NTP time", "ssh NODE sudo ntpdate -b pool.ntp.org\n");
     page(
         "systemctl",
-        "a machine's time daemon and its server",
+        "manage a node's NTP daemon and server process",
         """
         ssh NODE sudo systemctl status|start|stop|restart ntp|chronyd
         ssh NODE sudo systemctl status|restart etcd|store|mysqld
         """);
-    page("dashboard", "what the panels show, as of now", "dashboard [NAME]\n");
+    page("dashboard", "show the current values of a dashboard", "dashboard [NAME]\n");
     page(
         "promql",
-        "telemetry, as of now",
+        "run an instant PromQL query",
         """
         promql 'max by (instance) (node_ntp_offset_seconds)'
-        max by (instance) (...)                 is understood without a command before it, too
+        max by (instance) (...)                 the promql prefix is optional
         """);
     page(
         "sql",
-        "what operators have on record",
+        "query logs and operational tables",
         """
         sql 'SHOW TABLES'
-        SELECT ... ;                            SQL is understood without a command before it
+        SELECT ... ;                            the sql prefix is optional
         SHOW SLAVE STATUS\\G
         """);
     page(
         "mysql",
-        "the same, and the threads of a replica",
+        "run SQL and control replication threads",
         """
         mysql -e 'SHOW SLAVE STATUS\\G'
-        ssh NODE "mysql -e 'START REPLICA'"     or STOP, or SLAVE; or SQL_THREAD, IO_THREAD behind it
+        ssh NODE "mysql -e 'START REPLICA'"     START|STOP REPLICA|SLAVE [SQL_THREAD|IO_THREAD]
         """);
     page(
         "tc",
-        "a machine's packet queue",
+        "configure traffic control on a node",
         "ssh NODE sudo tc qdisc add dev eth0 root netem delay 500ms\n");
     page(
         "iptables",
-        "a machine's firewall",
+        "configure a node's firewall",
         "ssh NODE sudo iptables -A INPUT -m statistic --mode random --probability 0.1 -j DROP\n");
     page(
         "chaos",
-        "acts that have no tool of their own, and faults",
+        "run an operator action or inject a fault",
         """
         chaos writes freeze|resume              chaos raft promote|rejoin|replay-wal
         chaos store merge                       chaos node quarantine --lift --node NODE
         chaos service patience|breaker|shed     chaos replication promote|follow
-        chaos --help                            all of them
+        chaos --help                            list all commands
         """);
     page(
         "runbook",
-        "what to do, and how much of it is done",
+        "show runbooks and track their progress",
         """
-        runbook                                 all of them; ! where an alert points to one
-        runbook split-brain                     its steps, ticked as far as they are done
-        runbook split-brain done 10             ticks one by hand
-        runbook split-brain again               begins anew
+        runbook                                 list runbooks; ! marks those with a firing alert
+        runbook split-brain                     show the steps and their status
+        runbook split-brain done 10             mark step 10 as done
+        runbook split-brain again               reset the checklist
         """);
-    page("ssh", "a machine's own shell", "ssh NODE [COMMAND]\nexit\n");
+    page("ssh", "log in to a node or run a command on it", "ssh NODE [COMMAND]\nexit\n");
     page(
         "grep",
-        "and what else stands behind a pipe",
+        "filter output (also head, tail, wc, sort, uniq, cut, awk, jq)",
         """
         ... | grep [-v] [-i] [-c] [-E] PATTERN
         ... | head|tail [-n N]
@@ -148,16 +145,16 @@ final class Manual {
         ... | awk '/started/ {print $1, $NF}'
         ... | jq [-r] .[].Status.leader
         """);
-    page("sleep", "lets time pass", "sleep 30\n");
-    page("history", "what was typed", "history\n");
+    page("sleep", "wait for a period of virtual time", "sleep 30\n");
+    page("history", "show the command history", "history\n");
     page(
         "man",
-        "a page of this manual",
+        "show help for a tool, topic or alert",
         """
         man TOOL
-        man operations                          what to do: by symptom and by alert
-        man split-brain                         one of its pages
-        man ClockSkewHigh                       the page on an alert
+        man operations                          operations handbook, by symptom and by alert
+        man split-brain                         a handbook topic
+        man ClockSkewHigh                       the handbook topic for an alert
         """);
   }
 
@@ -171,7 +168,8 @@ final class Manual {
   static String overview() {
     StringBuilder text =
         new StringBuilder(
-            "Nothing runs on your machine. man TOOL says more, man operations what to do.\n\n");
+            "Nothing runs on your machine: all tools are simulated.\nType 'man TOOL' for"
+                + " usage, or 'man operations' for the operations handbook.\n\n");
     PAGES.forEach((tool, page) -> text.append("  %-10s %s\n".formatted(tool, page.about())));
     return text.toString();
   }

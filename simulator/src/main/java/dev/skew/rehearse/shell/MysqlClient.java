@@ -30,7 +30,7 @@ final class MysqlClient implements Tool {
   public Turn run(Call call) {
     String statement = valueOf("-e", call);
     if (statement == null) {
-      return Turn.fail(1, "mysql: there is no prompt of its own here; ask with mysql -e 'QUERY'");
+      return Turn.fail(1, "mysql: interactive mode is not supported; use mysql -e 'QUERY'");
     }
     String named = valueOf("-h", call);
     String own = call.host() == null ? null : call.host().name();

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record Outcome(boolean isDone, String said) {
 
-  /** It was not to be, for a reason such as {@code only the trainer may break things}. */
+  /** It was not to be, for a reason such as {@code only the trainer can inject faults}. */
   public static Outcome refused(String reason) {
     return new Outcome(false, reason);
   }

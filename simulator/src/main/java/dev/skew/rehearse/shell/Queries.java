@@ -93,7 +93,11 @@ final class Queries {
     String name = call.words().get(0);
     if (!titles.containsKey(name)) {
       return Turn.fail(
-          1, "dashboard: there is no " + name + Nearest.hint(name, List.copyOf(titles.keySet())));
+          1,
+          "dashboard: unknown dashboard \""
+              + name
+              + "\""
+              + Nearest.hint(name, List.copyOf(titles.keySet())));
     }
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     return Turn.print(
@@ -109,7 +113,7 @@ final class Queries {
     if (expression instanceof Expr.VectorSelector selector && !selector.metric().isEmpty()) {
       LabelMatcher name = LabelMatcher.equal(Labels.NAME, selector.metric());
       if (monitoring.series().select(List.of(name), 0, nowMillis).isEmpty()) {
-        hints.append("hint: nothing here exports ").append(selector.metric()).append('\n');
+        hints.append("hint: no target exports ").append(selector.metric()).append('\n');
       }
     }
     expression.children().forEach(part -> hints.append(strangers(part, nowMillis)));
@@ -167,7 +171,7 @@ final class Queries {
     if (placeholder.find()) {
       return Turn.fail(
           1,
-          "ERROR: ? stands for a value: type it in its place, in quotes; they are in"
+          "ERROR: ? is a placeholder; replace it with a quoted value from"
               + " SELECT DISTINCT %s FROM %s;"
                   .formatted(placeholder.group("column"), placeholder.group("table")));
     }
@@ -180,7 +184,10 @@ final class Queries {
       SqlAnswer answer = choice.apply(database.ask(question, List.of()));
       StringBuilder hints = new StringBuilder();
       if (answer.isCut()) {
-        hints.append("hint: only the first ").append(answer.rows().size()).append(" rows\n");
+        hints
+            .append("hint: output truncated to the first ")
+            .append(answer.rows().size())
+            .append(" rows\n");
       }
       answer.hints().forEach(hint -> hints.append("hint: ").append(hint).append('\n'));
       return Turn.done(ShellAnswer.of(text(answer)).withHints(hints.toString()));

@@ -30,7 +30,10 @@ final class ReplicaThreads {
     if (server == null) {
       return Optional.of(
           Turn.fail(
-              1, "ERROR: say on which replica: ssh NODE \"mysql -e '" + statement.strip() + "'\""));
+              1,
+              "ERROR: no replica specified; use ssh NODE \"mysql -e '"
+                  + statement.strip()
+                  + "'\""));
     }
     String verb = typed.group(1).toLowerCase(Locale.ROOT);
     String thread = typed.group(2) == null ? "both" : typed.group(2).toLowerCase(Locale.ROOT);

@@ -45,7 +45,7 @@ record Resources(Hosts hosts) {
             1,
             """
             error: pod, type/name or --filename must be specified
-            hint: kubectl get pods names them; POD=etcd-0 puts one into $POD
+            hint: kubectl get pods lists the pods; set $POD with POD=etcd-0
             """)
         : find("pods", pod, then);
   }
@@ -53,7 +53,7 @@ record Resources(Hosts hosts) {
   Turn node(String name, Function<Machine, Turn> then) {
     String node = name.replaceFirst("^nodes?/", "");
     return node.isEmpty()
-        ? Turn.fail(1, "error: USAGE: a node must be named, as etcd-0")
+        ? Turn.fail(1, "error: USAGE: a node name is required, such as etcd-0")
         : find("nodes", node, then);
   }
 
@@ -65,7 +65,8 @@ record Resources(Hosts hosts) {
   static Turn notFound(String kind, String name) {
     String hint =
         name.matches("(?i).*-x|node|pod")
-            ? "\nhint: %s stands for one of them: kubectl get %s names all".formatted(name, kind)
+            ? "\nhint: %s is a placeholder; list the names with kubectl get %s"
+                .formatted(name, kind)
             : "";
     return Turn.fail(
         1, "Error from server (NotFound): %s \"%s\" not found%s".formatted(kind, name, hint));

@@ -28,7 +28,7 @@ final class Runbooks {
     Optional<Checklist> checklist = checklists.of(name);
     if (checklist.isEmpty()) {
       List<String> known = checklists.runbooks().stream().map(Runbook::name).toList();
-      return Turn.fail(1, "runbook: there is none on " + name + Nearest.hint(name, known));
+      return Turn.fail(1, "runbook: unknown runbook \"" + name + "\"" + Nearest.hint(name, known));
     }
     if (words.size() == 1) {
       return Turn.print(ChecklistText.of(checklist.get()));

@@ -55,7 +55,7 @@ final class ScriptReader {
       }
     }
     if (join != Join.ALWAYS && words.isEmpty()) {
-      throw new ShellSyntaxException("a command is missing at the end", true);
+      throw new ShellSyntaxException("missing command at the end", true);
     }
     endPipeline("the end");
     return new Script(pipelines);
@@ -76,7 +76,7 @@ final class ScriptReader {
       endCommand("|");
       at++;
       if (line.substring(at).isBlank()) {
-        throw new ShellSyntaxException("a command is missing after |", true);
+        throw new ShellSyntaxException("missing command after |", true);
       }
     } else {
       return false;
@@ -86,7 +86,7 @@ final class ScriptReader {
 
   private void next(String operator, Join how) throws ShellSyntaxException {
     if (how != Join.ALWAYS && words.isEmpty()) {
-      throw new ShellSyntaxException("a command is missing before " + operator);
+      throw new ShellSyntaxException("missing command before " + operator);
     }
     endPipeline(operator);
     join = how;
@@ -103,7 +103,7 @@ final class ScriptReader {
 
   private void endCommand(String operator) throws ShellSyntaxException {
     if (words.isEmpty()) {
-      throw new ShellSyntaxException("a command is missing before " + operator);
+      throw new ShellSyntaxException("missing command before " + operator);
     }
     commands.add(new Command(words, errors));
     words = new ArrayList<>();
@@ -144,7 +144,7 @@ final class ScriptReader {
     }
     if (end >= line.length()) {
       throw new ShellSyntaxException(
-          "the quote %s at character %d is never closed".formatted(quote, at + 1), true);
+          "unterminated quote %s at character %d".formatted(quote, at + 1), true);
     }
     return end;
   }
@@ -170,18 +170,18 @@ final class ScriptReader {
       if (placeholder.lookingAt()) {
         String source =
             placeholder.group().matches("(?i)<(?:node|member).id>")
-                ? "; etcdctl member list has the ids"
+                ? "; etcdctl member list shows the IDs"
                 : "";
         throw new ShellSyntaxException(
-            placeholder.group() + " stands for a value: type the value in its place" + source);
+            placeholder.group() + " is a placeholder; replace it with a value" + source);
       }
     }
     if (c == '<' || c == '>') {
       throw new ShellSyntaxException(
-          "this shell has no files, and so no redirection with " + c + "; 2>&1 and pipes work");
+          "file redirection with " + c + " is not supported; use a pipe or 2>&1");
     }
     if (c == '&') {
-      throw new ShellSyntaxException("this shell runs nothing in the background with &");
+      throw new ShellSyntaxException("background jobs (&) are not supported");
     }
     character(parts);
   }
@@ -191,9 +191,9 @@ final class ScriptReader {
     char c = line.charAt(at);
     if (c == '`' || line.startsWith("$(", at)) {
       throw new ShellSyntaxException(
-          "this shell puts no command's output into a line with "
+          "command substitution with "
               + (c == '`' ? "`...`" : "$(...)")
-              + "; run the command first, and type what it says");
+              + " is not supported; run the command first and paste its output");
     }
     Matcher variable = VARIABLE.matcher(line).region(at, line.length());
     if (variable.lookingAt()) {

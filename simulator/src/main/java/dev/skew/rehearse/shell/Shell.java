@@ -195,7 +195,7 @@ public final class Shell {
           .flatMap(command -> Interpreter.program(command.expand(Map.of())).stream())
           .filter(tool -> !TOOLS.contains(tool))
           .findFirst()
-          .map(tool -> "there is no command " + tool + Nearest.hint(tool, TOOLS));
+          .map(tool -> "unknown command \"" + tool + "\"" + Nearest.hint(tool, TOOLS));
     } catch (ShellSyntaxException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -207,12 +207,12 @@ public final class Shell {
       return Turn.done(ShellAnswer.NOTHING);
     }
     if (line.chars().anyMatch(each -> Character.isISOControl(each) && "\t\r\n".indexOf(each) < 0)) {
-      return Turn.fail(BAD_SYNTAX, "skew: the line holds control characters; type it as text");
+      return Turn.fail(BAD_SYNTAX, "skew: a line must not contain control characters");
     }
     if (line.length() > ScriptReader.LONGEST) {
       return Turn.fail(
           BAD_SYNTAX,
-          "skew: a line may have %d characters, this one has %d"
+          "skew: a line is limited to %d characters, got %d"
               .formatted(ScriptReader.LONGEST, line.length()));
     }
     history.add(line.strip());
@@ -240,7 +240,7 @@ public final class Shell {
     if (tool == null) {
       String hint =
           call.tool().startsWith("--")
-              ? "; the line before it goes on here, and needs a \\ at its end"
+              ? "; to continue the previous line, end it with \\"
               : Nearest.hint(call.tool(), tools.keySet());
       return Turn.fail(NOT_FOUND, call.tool() + ": command not found" + hint);
     }
@@ -291,7 +291,7 @@ public final class Shell {
   private Turn sh(Call call) {
     return call.words().size() == 2 && call.words().get(0).equals("-c")
         ? interpreter.run(call.words().get(1), call.host(), call.depth() + 1)
-        : Turn.fail(2, call.tool() + ": there are no scripts here; give a line with -c 'LINE'");
+        : Turn.fail(2, call.tool() + ": script files are not supported; use -c 'COMMAND'");
   }
 
   private Turn exit() {
@@ -305,7 +305,7 @@ public final class Shell {
     try {
       Duration pause = Quantities.duration(time.matches("[\\d.]+") ? time + "s" : time);
       return pause.compareTo(LONGEST_SLEEP) > 0
-          ? Turn.fail(1, "sleep: at most 1h at a time, got " + time)
+          ? Turn.fail(1, "sleep: duration must be at most 1h, got " + time)
           : new Turn.Sleep(pause, () -> Turn.print(""));
     } catch (IllegalArgumentException e) {
       return Turn.fail(1, "sleep: " + e.getMessage());

@@ -35,7 +35,7 @@ record Systemctl(Hosts hosts, HostCommands changes) implements Tool {
         ? Acts.of(
             "chaos node restart --nodes " + machine.id(),
             outcome -> outcome.isDone() ? Turn.print("") : Turn.fail(1, outcome.said()))
-        : Turn.fail(1, "systemctl: knows status and restart of " + unit);
+        : Turn.fail(1, "systemctl: only status, is-active and restart are supported for " + unit);
   }
 
   private static boolean isServing(Machine machine) {

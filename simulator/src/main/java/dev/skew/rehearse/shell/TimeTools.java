@@ -34,7 +34,7 @@ final class TimeTools {
       return HostCommands.onAMachine(call);
     }
     if (call.words().stream().noneMatch(each -> each.matches("-[cn]*p[n]*|peers|--peers"))) {
-      return Turn.fail(1, "ntpq: only the list of peers is here: ntpq -p");
+      return Turn.fail(1, "ntpq: only ntpq -p (list peers) is supported");
     }
     TimeDaemon daemon = hosts.machine(call.host()).timeDaemon();
     if (daemon == null || !daemon.isRunning()) {

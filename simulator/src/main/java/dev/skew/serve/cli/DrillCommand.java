@@ -30,39 +30,41 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drill",
     description = {
-      "Score a drill: what was broken, who found it and when, and how it ended.",
+      "Run an on-call drill and score detection, resolution and data loss.",
       "",
-      "Claims and acts come from a script, a line each, as in '2m10s claim partition etcd-3,etcd-4'"
-          + " or '3m ssh store-1 sudo systemctl restart ntp'. docs/drills.md explains claims, hints"
-          + " and medals. Exit code 0 when there is a medal.",
+      "A script supplies diagnoses (claims) and operator actions, one per line, such"
+          + " as '2m10s claim partition etcd-3,etcd-4' or '3m ssh store-1 sudo systemctl"
+          + " restart ntp'. Exits with 0 if the drill earns a medal. See docs/drills.md for"
+          + " claims, hints and scoring.",
       "",
-      "With --server a drill is live: SCENARIO begins one there, --claim and --hint are for whoever"
-          + " is on call, and without them its trainer gets the score."
+      "With --server, SCENARIO starts a live drill. Trainees use --claim and --hint."
+          + " With none of the three, the command prints the current score (requires the"
+          + " trainer token)."
     })
 final class DrillCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "SCENARIO", arity = "0..1", description = "A scenario file.")
+  @Parameters(
+      paramLabel = "SCENARIO",
+      arity = "0..1",
+      description = "Scenario file or built-in name.")
   private @Nullable Path scenario;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      description = "The seed of the scenario's run; 1 unless told.")
+  @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
   private @Nullable Long seed;
 
   @Option(
       names = "--recording",
       paramLabel = "FILE",
-      description = "A file that run --record has written, instead of a scenario.")
+      description = "Use a recording from run --record instead of a scenario.")
   private @Nullable Path recording;
 
   @Option(
       names = "--script",
       paramLabel = "FILE",
-      description = "What people on call say and do; nothing unless told.")
+      description = "Drill script file or built-in name (default: no claims or actions).")
   private @Nullable Path script;
 
   @Mixin private ModelOption model = new ModelOption();
@@ -73,9 +75,9 @@ final class DrillCommand implements Callable<Integer> {
       names = "--report",
       paramLabel = "FILE",
       description =
-          "Write what is read afterwards to this .html, .md or .json file: the timeline, the"
-              + " medals, and what each act was worth. A .jsonl file gets the timeline alone, as"
-              + " import reads it.")
+          "Write a debrief with the scorecard, timeline and impact of each action to a"
+              + " .html, .md or .json file. A .jsonl file contains only the timeline, for skew"
+              + " import.")
   private @Nullable Path review;
 
   @Mixin private RemoteDrill remote = new RemoteDrill();
@@ -94,7 +96,7 @@ final class DrillCommand implements Callable<Integer> {
     }
     if (remote.isNamed()) {
       if (recording != null || script != null) {
-        throw new BadInputException("--recording and --script are for a drill without a server");
+        throw new BadInputException("--recording and --script cannot be used with a live drill");
       }
       if (scenario != null) {
         return remote.begin(console, scenario, seed == null ? 1 : seed, model.value());
@@ -162,7 +164,7 @@ final class DrillCommand implements Callable<Integer> {
 
   private InputRun input() throws BadInputException {
     if ((scenario == null) == (recording == null)) {
-      throw new BadInputException("say which run: SCENARIO with --seed N, or --recording FILE");
+      throw new BadInputException("specify either SCENARIO or --recording FILE");
     }
     if (scenario != null) {
       return new InputRun(
@@ -171,7 +173,8 @@ final class DrillCommand implements Callable<Integer> {
               seed == null ? 1 : seed));
     }
     if (seed != null) {
-      throw new BadInputException("--seed goes with a scenario; a recording has its own");
+      throw new BadInputException(
+          "--seed cannot be used with --recording, which includes its seed");
     }
     model.requireAbsent();
     return RecordingFile.read(Objects.requireNonNull(recording)).open(services, console);

@@ -33,23 +33,23 @@ final class DrillText {
       mark("resolution", each.resolution());
       out.println();
     }
-    score.calm().ifPresent(mark -> mark("calm", mark));
+    score.calm().ifPresent(mark -> mark("diagnosis", mark));
     score.dataLoss().ifPresent(mark -> mark("data loss", mark));
     if (!score.claims().isEmpty() || !score.hints().isEmpty()) {
       out.println();
-      out.println("Said");
+      out.println("Claims and hints");
     }
     for (Score.Judged each : score.claims()) {
       out.printf(
-          "%10s  %-5s  %s: %s%n",
+          "%10s  %-9s  %s: %s%n",
           Words.clock(each.claim().atNanos()),
-          each.isRight() ? "right" : "wrong",
+          each.isRight() ? "correct" : "incorrect",
           each.claim().who(),
           each.claim().line());
     }
     for (Hint hint : score.hints()) {
       out.printf(
-          "%10s  hint   %s: %s%n",
+          "%10s  hint       %s: %s%n",
           Words.clock(hint.asked().atNanos()), hint.asked().who(), hint.text());
     }
     failures(drill);
@@ -66,7 +66,7 @@ final class DrillText {
         drill.answers().stream().filter(each -> each.answer().exitCode() != 0).toList();
     if (!failed.isEmpty()) {
       out.println();
-      out.println("Failed");
+      out.println("Failed commands");
     }
     for (PlayedDrill.Answer each : failed) {
       out.printf("%10s  %s%n", Words.clock(each.typed().atNanos()), each.typed().line());

@@ -21,13 +21,13 @@ final class RemoteDrill {
 
   @Option(
       names = "--claim",
-      paramLabel = "WHAT",
+      paramLabel = "DIAGNOSIS",
       description =
-          "Say in a live drill what is wrong and where, such as 'partition etcd-3,etcd-4', or"
-              + " nothing.")
+          "Submit a diagnosis in a live drill, such as 'partition etcd-3,etcd-4', or"
+              + " 'nothing' if the cluster is healthy.")
   private @Nullable String claim;
 
-  @Option(names = "--hint", description = "Ask for a hint in a live drill, which costs time.")
+  @Option(names = "--hint", description = "Request a hint in a live drill (adds a time penalty).")
   private boolean hint;
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
@@ -45,7 +45,7 @@ final class RemoteDrill {
   int begin(Console console, Path scenario, long seed, @Nullable Model model)
       throws BadInputException {
     if (claim != null || hint) {
-      throw new BadInputException("a drill that begins has nothing to claim; leave SCENARIO out");
+      throw new BadInputException("--claim and --hint apply to a running drill; omit SCENARIO");
     }
     String text = Files.exists(scenario) ? InputFiles.scenarioText(scenario) : scenario.toString();
     RemoteSandbox server = remote.openServer(System.getenv(), console);
@@ -64,13 +64,14 @@ final class RemoteDrill {
     String onCall = where + made.path("tokens").path("onCall").asText();
     String trainer = where + made.path("tokens").path("trainer").asText();
     PrintStream out = console.out();
-    out.printf("Drill %s has begun.%n%n", id);
-    out.println("Whoever is on call looks around, and says what is wrong:");
+    out.printf("Drill %s started.%n%n", id);
+    out.println("Trainee commands (investigate, submit a diagnosis, request a hint):");
+    out.println("  skew shell " + onCall);
     out.println("  skew query 'up == 0' " + onCall);
     out.println("  skew drill --claim 'partition etcd-3,etcd-4' " + onCall);
     out.println("  skew drill --hint " + onCall);
     out.println();
-    out.println("You as the trainer may break more, and have the score at any time:");
+    out.println("Trainer commands (inject a fault, show the score, write the debrief):");
     out.println("  skew chaos " + trainer + " node pause --nodes 1");
     out.println("  skew drill " + trainer);
     out.println("  skew drill --report drill.html " + trainer);
@@ -130,7 +131,7 @@ final class RemoteDrill {
       mark(console, "detection", fault.path("detection"));
       mark(console, "resolution", fault.path("resolution"));
     }
-    mark(console, "calm", score.path("calm"));
+    mark(console, "diagnosis", score.path("calm"));
     mark(console, "data loss", score.path("dataLoss"));
     console.out().println(painted(console, score.path("medal").asText()));
   }
@@ -153,7 +154,8 @@ final class RemoteDrill {
   private static void write(RemoteSandbox sandbox, Path file) throws BadInputException {
     String name = file.toString();
     if (!name.matches(".*\\.(html|md)")) {
-      throw new BadInputException("a server writes reports as .html or .md, got " + file);
+      throw new BadInputException(
+          "--report must end in .html or .md for a live drill, got " + file);
     }
     String type = name.endsWith(".md") ? "text/markdown" : "text/html";
     try {

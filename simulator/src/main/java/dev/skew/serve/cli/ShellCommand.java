@@ -23,14 +23,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "shell",
     description = {
-      "Type etcdctl, kubectl, ntpq and their like at a run.",
+      "Open an on-call shell with simulated etcdctl, kubectl, ntpq and more.",
       "",
-      "The run is lived through up to --at and stands still there while nobody types. Lines are"
-          + " read from standard input, or given with -c. Nothing is executed on your machine. help"
-          + " lists the tools; docs/shell.md explains them.",
+      "Runs the scenario up to --at and pauses between commands. Commands are read"
+          + " from standard input or -c; nothing is executed on your machine. Type 'help'"
+          + " to list the tools, or see docs/shell.md.",
       "",
-      "With --server it is a sandbox that runs on a server, whose time passes as its trainer says."
-          + " In a drill, 'claim partition etcd-3,etcd-4' and 'hint' are typed there too."
+      "With --server, the shell connects to a sandbox, whose trainer controls virtual"
+          + " time. In a drill, it also accepts 'claim partition etcd-3,etcd-4' and 'hint'."
     })
 final class ShellCommand implements Callable<Integer> {
 
@@ -42,21 +42,21 @@ final class ShellCommand implements Callable<Integer> {
 
   @Option(
       names = "--at",
-      paramLabel = "T",
+      paramLabel = "TIME",
       converter = Until.Converter.class,
-      description = "When to sit down, such as 90s or 5m; 1m unless told.")
+      description = "Virtual time at which the shell opens, such as 90s or 5m (default: 1m).")
   private Until at = new Until(Duration.ofMinutes(1));
 
   @Option(
       names = "--runbook",
       paramLabel = "FILE",
-      description = "A runbook of your own, beside those that are there; may be given repeatedly.")
+      description = "Load a runbook in addition to the built-in ones (repeatable).")
   private List<Path> runbooks = List.of();
 
   @Option(
       names = "-c",
-      paramLabel = "LINE",
-      description = "A line to type, instead of standard input.")
+      paramLabel = "COMMAND",
+      description = "Run this command instead of reading standard input.")
   private @Nullable String line;
 
   /** Where lines are typed. */
@@ -110,7 +110,8 @@ final class ShellCommand implements Callable<Integer> {
     if (remote.isNamed()) {
       source.requireNoModel();
       return sitDown(
-          new RemoteShell(remote.open(System.getenv(), console)), "Type help, or exit.\n");
+          new RemoteShell(remote.open(System.getenv(), console)),
+          "Type 'help' for commands or 'exit' to quit.\n");
     }
     InputRun input = source.open(services, console);
     RunRequest request = input.request();
@@ -123,7 +124,10 @@ final class ShellCommand implements Callable<Integer> {
       console.clearLive();
       boolean diverged = past.reportDivergence(services, console);
       String when = Quantities.duration(at.sinceStart());
-      int exitCode = sitDown(new AtDesk(desk), when + " into the run. Type help, or exit.\n");
+      int exitCode =
+          sitDown(
+              new AtDesk(desk),
+              "Paused at " + when + ". Type 'help' for commands or 'exit' to quit.\n");
       if (!diverged && last.atNanos > past.endNanos()) {
         // Typed commands may have changed the run, so the time since --at needs its own replay.
         diverged = input.until(OptionalLong.of(last.atNanos)).reportDivergence(services, console);

@@ -32,8 +32,7 @@ final class TypedLines {
       line.append((char) c);
       if (line.length() > InputFiles.TEXT_BYTES_MAX) {
         throw new BadInputException(
-            "standard input: a line has no end after %d characters"
-                .formatted(InputFiles.TEXT_BYTES_MAX));
+            "standard input: line exceeds %d characters".formatted(InputFiles.TEXT_BYTES_MAX));
       }
       c = in.read();
     }
