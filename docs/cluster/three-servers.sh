@@ -1,21 +1,20 @@
 #!/usr/bin/env bash
-# Three servers and a PostgreSQL on this machine, to try what a cluster does. Ctrl-C ends and removes
-# all of it. Needs PostgreSQL's programs, in Debian's package postgresql.
+# Starts PostgreSQL and a three-server Skew cluster on this machine. Ctrl-C stops them and deletes
+# their data. Requires skew on PATH and the PostgreSQL server binaries (Debian package postgresql).
 #
-#   PORT   of the first server, 8321 unless told; the others follow
+#   PORT   HTTP port of the first server (default: 8321); the others use the next two ports
 set -euo pipefail
-skew=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/skew
 port=${PORT:-8321}
 database=$((port + 10))
 
 PATH=$PATH:$(printf '%s:' /usr/lib/postgresql/*/bin)
-command -v initdb >/dev/null || { echo 'There is no initdb; install PostgreSQL.' >&2; exit 2; }
-"$skew" --version >/dev/null # builds it, once and not three times
+command -v initdb >/dev/null || { echo 'initdb not found; install PostgreSQL' >&2; exit 2; }
+skew --version >/dev/null # in a checkout, builds Skew before the servers start
 
 folder=$(mktemp -d)
 servers=()
 postgres() {
-  # PostgreSQL does not run as root; Debian's package brings a user.
+  # PostgreSQL does not run as root; Debian's package creates a postgres user.
   if [[ $(id -u) == 0 ]]; then runuser -u postgres -- "$(command -v "$1")" "${@:2}"; else "$@"; fi
 }
 stop() {
@@ -41,9 +40,9 @@ postgres pg_ctl start --silent --pgdata=data --log=postgresql.log \
   --options="-p $database -c listen_addresses=127.0.0.1 -c unix_socket_directories="
 
 for i in 0 1 2; do
-  SKEW_CLUSTER_PORT=$((port + 20 + i)) "$skew" serve --cluster --port $((port + i)) \
-    --scenarios "$(dirname "$skew")/scenarios" 2>"$folder/server-$i.log" &
+  SKEW_CLUSTER_PORT=$((port + 20 + i)) skew serve --cluster --port $((port + i)) \
+    2>"$folder/server-$i.log" &
   servers+=($!)
-  echo "Server $i is process $!; its log is $folder/server-$i.log"
+  echo "Server $i has PID $! and logs to $folder/server-$i.log"
 done
 wait

@@ -1,49 +1,53 @@
 openapi: 3.1.0
 info:
-  title: Skew over HTTP
+  title: Skew HTTP API
   version: "1"
   license: { name: Apache-2.0, identifier: Apache-2.0 }
-  description: |-
-    A sandbox is a cluster in virtual time that several people watch and mend at once. Whoever makes
-    one gets two tokens: the trainer sees the truth and decides what breaks, and whoever is on call
-    sees what engineers would see, and does what they could do.
+  description: |
+    A sandbox is a simulated cluster that runs in virtual time and can be shared by a team. Creating one
+    returns two tokens. The trainer token can inject faults and see the ground truth. The on-call token is
+    limited to the telemetry and operator actions of an on-call engineer.
 
-    Times are virtual seconds since the sandbox began, unless they are dates. What goes wrong comes as
-    `application/problem+json` (RFC 9457) with a `detail` that says what would be right.
+    Numeric times are virtual seconds since the start of the run. Errors are returned as
+    `application/problem+json` (RFC 9457), with an explanation in `detail`.
 servers: [{ url: / }]
 
 tags:
   - name: Sandboxes
-    description: Made, moved in time, broken and mended.
+    description: Create sandboxes, control virtual time, and run commands.
   - name: Watching
-    description: What engineers look at. Both roles get the same answers.
+    x-displayName: Observability
+    description: |
+      Logs, node status, dashboards and SQL. Injected faults and network state are visible only to the
+      trainer.
   - name: Alerts
-    description: Who was paged, who takes it, and what nobody wants to hear.
+    description: Alerts, notifications, acknowledgments and silences.
   - name: Prometheus
-    description: A sandbox as a data source of Grafana and promtool, and as a target of a real Prometheus.
+    description: Use a sandbox as a data source for Grafana and promtool, or as a scrape target.
   - name: History
-    description: What has happened, to judge, to keep, and to have again.
+    description: Reports, recordings and forks.
   - name: Runbooks
-    description: What to do, and how much of it is done.
+    description: Runbooks and checklist progress.
   - name: Drills
-    description: What people on call say, and what they have earned.
+    description: Diagnoses, hints, scores and debriefs.
   - name: Sweeps
-    description: One scenario over many seeds.
+    x-displayName: Jobs
+    description: Background jobs that run a scenario many times.
   - name: Team
-    description: What a team knows of itself over time.
+    description: Operational maturity and trends across runs.
   - name: Server
-    description: The server itself.
+    description: Health checks, server metrics and documentation.
 
 paths:
   /api/scenarios:
     get:
       tags: [Sandboxes]
       operationId: listScenarios
-      summary: The scenarios that can be had by name
+      summary: List scenarios
       security: [{ server: [] }]
       responses:
         "200":
-          description: Their names, and what the files say of themselves.
+          description: The name and metadata of each scenario.
           content:
             application/json:
               schema:
@@ -55,8 +59,8 @@ paths:
     post:
       tags: [Sandboxes]
       operationId: checkScenario
-      summary: Say what is wrong with a scenario, or what it will do
-      description: For editors, while somebody writes. Nothing runs.
+      summary: Validate a scenario
+      description: Checks a scenario without running it. Intended for editors.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -66,10 +70,10 @@ paths:
               type: object
               required: [text]
               properties:
-                text: { type: string, description: The text of a scenario file. }
+                text: { type: string, description: Contents of a scenario file. }
             examples:
               sound:
-                summary: A scenario that could run
+                summary: Valid scenario
                 value:
                   text: |
                     name: three-nodes
@@ -79,11 +83,11 @@ paths:
                       - { at: [1m, 2m], fault: chaos node crash --nodes leader, for: 30s }
                       - { at: 3m, every: 1m, fault: chaos network delay --time 100ms, for: 10s }
               broken:
-                summary: One that could not
+                summary: Invalid scenario
                 value: { text: "name: three-nodes\nduration: long\n" }
       responses:
         "200":
-          description: Every problem, or what the scenario consists of.
+          description: All validation errors, or an outline of a valid scenario.
           content:
             application/json:
               schema:
@@ -96,10 +100,10 @@ paths:
                       type: object
                       required: [line, column, field, message]
                       properties:
-                        line: { type: integer, description: From 1. }
-                        column: { type: integer, description: From 1. }
-                        field: { type: string, description: "Empty for the file as a whole.", examples: ["timeline[2].fault"] }
-                        message: { type: string, description: "What is wrong, and what would be right." }
+                        line: { type: integer, description: Starts at 1. }
+                        column: { type: integer, description: Starts at 1. }
+                        field: { type: string, description: Path of the field; empty if the error applies to the whole file., examples: ["timeline[2].fault"] }
+                        message: { type: string, description: Explanation of the error. }
                   outline: { $ref: "#/components/schemas/ScenarioOutline" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -115,11 +119,11 @@ paths:
     get:
       tags: [Sandboxes]
       operationId: readScenario
-      summary: The file of a scenario, to begin one's own with
+      summary: Get a scenario file
       security: [{ server: [] }]
       responses:
         "200":
-          description: As its author wrote it.
+          description: The unmodified YAML source.
           content: { application/yaml: { schema: { type: string } } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -128,21 +132,21 @@ paths:
     get:
       tags: [Sandboxes]
       operationId: scenarioSchema
-      summary: What can stand in a scenario file, as a JSON Schema
+      summary: Get the scenario JSON Schema
       security: []
       responses:
         "200":
-          description: Editors complete and explain fields with it.
+          description: A schema for completion and field documentation in editors.
           content: { application/schema+json: { schema: { type: object } } }
 
   /api/sandboxes:
     post:
       tags: [Sandboxes]
       operationId: createSandbox
-      summary: Make a sandbox
-      description: |-
-        It lives from now on, also when the server is killed and started again. The two tokens are in this
-        answer and nowhere else: the server keeps hashes of them.
+      summary: Create a sandbox
+      description: |
+        The sandbox survives server restarts and crashes. Save the two tokens in the response: the server
+        stores only their hashes.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -151,13 +155,13 @@ paths:
             schema: { $ref: "#/components/schemas/SandboxOrder" }
             examples:
               named:
-                summary: A shipped scenario, ten times as fast as life
+                summary: Built-in scenario at 10x speed
                 value: { scenario: truth-crisis, seed: 42, speed: 10 }
               drill:
-                summary: A drill, which waits for its trainer
+                summary: Drill that starts paused
                 value: { scenario: truth-crisis, drill: true, speed: 0 }
               own:
-                summary: A scenario of your own
+                summary: Inline scenario
                 value:
                   scenario:
                     name: three-nodes
@@ -166,9 +170,9 @@ paths:
                   speed: 0
       responses:
         "201":
-          description: It lives.
+          description: The sandbox was created.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Founded" }
@@ -179,12 +183,12 @@ paths:
     get:
       tags: [Sandboxes]
       operationId: listSandboxes
-      summary: All sandboxes
-      description: Drills do not say what they are about.
+      summary: List sandboxes
+      description: The scenario of a drill is hidden.
       security: [{ server: [] }]
       responses:
         "200":
-          description: In the order in which they were made.
+          description: Sandboxes in order of creation.
           content:
             application/json:
               schema:
@@ -198,12 +202,12 @@ paths:
                       required: [id, drill, created]
                       properties:
                         id: { $ref: "#/components/schemas/Id" }
-                        scenario: { type: string, description: Not told of drills. }
+                        scenario: { type: string, description: Omitted for drills. }
                         drill: { type: boolean }
                         created: { type: string, format: date-time }
                         unreadable:
                           type: string
-                          description: Why the server cannot open it. It can still be deleted.
+                          description: Reason the sandbox cannot be opened. It can still be deleted.
         "401": { $ref: "#/components/responses/Unauthorized" }
 
   /api/sandboxes/{id}:
@@ -211,11 +215,11 @@ paths:
     get:
       tags: [Sandboxes]
       operationId: showSandbox
-      summary: Where a sandbox stands
+      summary: Get sandbox status
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: Its time, and for the trainer what it is made from.
+          description: The clock state and, for the trainer, the scenario, seed and trace hash.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Sandbox" }
@@ -225,10 +229,10 @@ paths:
     delete:
       tags: [Sandboxes]
       operationId: deleteSandbox
-      summary: End a sandbox for good
+      summary: Delete a sandbox
       security: [{ trainer: [] }]
       responses:
-        "204": { description: It is gone. }
+        "204": { description: The sandbox was permanently deleted. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -238,7 +242,7 @@ paths:
     post:
       tags: [Sandboxes]
       operationId: setClock
-      summary: Say how time passes
+      summary: Control virtual time
       security: [{ trainer: [] }]
       requestBody:
         required: true
@@ -246,16 +250,16 @@ paths:
           application/json:
             schema: { $ref: "#/components/schemas/ClockOrder" }
             examples:
-              speed: { summary: Ten virtual seconds a second, value: { speed: 10 } }
-              step: { summary: Go on for ten seconds and wait, value: { action: step, by: 10s } }
+              speed: { summary: Run at 10x speed, value: { speed: 10 } }
+              step: { summary: "Advance ten seconds, then pause", value: { action: step, by: 10s } }
               run-until:
-                summary: As fast as possible to the fifth minute
+                summary: Fast-forward to five minutes
                 value: { action: run-until, until: 5m }
-              resume: { summary: Go on as before, value: { action: resume } }
-              pause: { summary: Stand still, value: { action: pause } }
+              resume: { summary: Resume, value: { action: resume } }
+              pause: { summary: Pause, value: { action: pause } }
       responses:
         "200":
-          description: How it passes now.
+          description: The new clock state.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Time" }
@@ -270,17 +274,17 @@ paths:
     post:
       tags: [Sandboxes]
       operationId: command
-      summary: Break something, or mend it
-      description: |-
-        The commands are those of a scenario's timeline. Whoever is on call may do what operators do, and break nothing.
+      summary: Inject a fault or run an operator action
+      description: |
+        Commands use the syntax of a scenario's timeline. The on-call role can run only operator actions.
 
-        The answer comes after the command was stored. Without an answer nobody knows whether it was done:
-        send it again under the same `id`, and it is done once.
+        The server responds after it has stored the command. If no response arrives, the outcome is unknown.
+        Retry with the same `id`: the command is applied only once.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: Idempotency-Key
           in: header
-          description: The command's `id`, for programs that have such a header.
+          description: Alternative to the `id` field.
           schema: { type: string }
       requestBody:
         required: true
@@ -289,11 +293,11 @@ paths:
             schema: { $ref: "#/components/schemas/CommandOrder" }
             examples:
               break:
-                summary: Cut two fifths of the nodes off, by the trainer
+                summary: Partition 40% of the nodes (trainer only)
                 value: { command: chaos network partition --nodes 40%, id: first-partition }
       responses:
         "200":
-          description: It was given, and this came of it at once.
+          description: The stored command and its immediate outcome.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Done" }
@@ -309,10 +313,10 @@ paths:
     post:
       tags: [Sandboxes]
       operationId: typeLine
-      summary: Type a line into the shell of whoever is on call
-      description: |-
-        The tools of the trade on the sandbox's cluster: etcdctl, kubectl, ntpq, mysql and others; `help`
-        lists them. Nothing is executed on the server. A line that waits, waits for the sandbox's time.
+      summary: Run a shell command
+      description: |
+        Runs simulated tools such as etcdctl, kubectl, ntpq and mysql against the sandbox; `help` lists
+        them. Nothing is executed on the server's host. Commands that wait use virtual time.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         required: true
@@ -323,14 +327,14 @@ paths:
               required: [line]
               properties:
                 line: { type: string }
-                session: { type: string, description: Whose variables and place the line has. }
+                session: { type: string, description: Session name. Shell variables and the current host persist within a session. }
             examples:
               status:
-                summary: Who leads
+                summary: Find the etcd leader
                 value: { line: etcdctl endpoint status --cluster -w table, session: ada }
       responses:
         "200":
-          description: What it printed.
+          description: The output and exit code.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Printed" }
@@ -340,40 +344,40 @@ paths:
     get:
       tags: [Sandboxes]
       operationId: openShell
-      summary: The same as a conversation over a WebSocket
-      description: |-
-        Each text frame is a line; each answer is a frame with the object that a POST gets. The connection
-        ends after `exit`.
+      summary: Open a shell over WebSocket
+      description: |
+        Send one command line per text frame. Each reply frame holds the same object as the POST response.
+        `exit` closes the connection.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
-        "101": { description: The conversation begins. }
+        "101": { description: The WebSocket is open. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
-        "426": { description: The request was no WebSocket's. }
+        "426": { description: The request is not a WebSocket upgrade. }
 
   /api/sandboxes/{id}/events:
     parameters: [{ $ref: "#/components/parameters/id" }]
     get:
       tags: [Watching]
       operationId: followEvents
-      summary: What happens, as it happens
-      description: |-
-        Server-sent events from the first one on: `log` for a line that a server, a service or a tool
-        wrote, and for the trainer `fault` for what breaks and ends. A stream that was cut goes on after the
-        `id` that came last. `gap` says that older events are gone.
+      summary: Stream events
+      description: |
+        Server-sent events from the start of the run. `log` is a log line of a node, service or tool.
+        `fault` (trainer only) reports injected and cleared faults. `gap` means that older events were
+        dropped. To resume a stream, send the last `id` received.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: Last-Event-ID
           in: header
-          description: The last event that you have; browsers send it by themselves.
+          description: ID of the last event received. Browsers send it automatically.
           schema: { type: string, examples: ["17"] }
         - name: after
           in: query
-          description: The same, for whom a header is inconvenient.
+          description: Alternative to the `Last-Event-ID` header.
           schema: { type: string, examples: ["17"] }
       responses:
         "200":
-          description: A stream that ends with the sandbox.
+          description: An event stream that closes when the run ends.
           content:
             text/event-stream:
               schema: { type: string }
@@ -381,7 +385,7 @@ paths:
                 id: 17
                 event: log
                 data: {"at":1.2,"timestamp":"2026-11-01T09:00:01.2Z","node":"etcd-0","level":"info",...}
-        "204": { description: The run is over and you have heard everything. }
+        "204": { description: The run has ended and there are no more events. }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -392,19 +396,19 @@ paths:
     get:
       tags: [Watching]
       operationId: showMap
-      summary: Every machine, and what it says of itself
-      description: |-
-        As somebody finds it who logs in on each and asks. What was is remembered for each second, and of
-        long runs for every few.
+      summary: Get node status
+      description: |
+        The state that each node reports about itself. Past states are kept for every second, or at longer
+        intervals in long runs.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: at
           in: query
-          description: An instant before now, in virtual seconds.
+          description: "Past time in virtual seconds (default: now)."
           schema: { type: number, minimum: 0 }
       responses:
         "200":
-          description: The machines in their order.
+          description: Nodes in topology order.
           content:
             application/json:
               schema:
@@ -422,32 +426,32 @@ paths:
     get:
       tags: [Watching]
       operationId: watchNetwork
-      summary: What passes between machines, and what does not
-      description: |-
-        The links that faults touch, and the last thousand messages that arrived. `at` a second of the past only
-        the links. Between two seconds of it, `from` and `to`, all messages: the history is lived through once
-        more for that.
+      summary: Get network links and messages
+      description: |
+        Returns the links affected by faults and the last 1,024 delivered messages. With `at`, returns only
+        the links at that time. With `from` and `to`, replays the run and returns all messages in that
+        interval.
       security: [{ trainer: [] }]
       parameters:
         - name: after
           in: query
-          description: Only messages that arrived after this second.
+          description: Return only messages delivered after this virtual time.
           schema: { type: number, minimum: 0 }
         - name: at
           in: query
-          description: A second of the past, instead of now.
+          description: "Past time in virtual seconds (default: now)."
           schema: { type: number, minimum: 0 }
         - name: from
           in: query
-          description: The first second of the past, with `to`.
+          description: Start of the interval in virtual seconds. Requires `to`.
           schema: { type: number, minimum: 0 }
         - name: to
           in: query
-          description: The last second of the past, at most 10 after `from`.
+          description: End of the interval, at most 10 seconds after `from`.
           schema: { type: number, minimum: 0 }
       responses:
         "200":
-          description: Links as they are now, or were then, and messages in the order of their arrival.
+          description: Link states at the requested time, and messages in order of delivery.
           content:
             application/json:
               schema:
@@ -463,9 +467,9 @@ paths:
                       properties:
                         from: { type: string }
                         to: { type: string }
-                        cut: { type: boolean, description: Whether nothing passes. }
-                        delaySeconds: { type: number, description: "What faults add, on average." }
-                        lossRatio: { type: number, description: What faults lose. }
+                        cut: { type: boolean, description: Whether the link drops all traffic. }
+                        delaySeconds: { type: number, description: Mean latency added by faults. }
+                        lossRatio: { type: number, description: Fraction of packets dropped by faults. }
                   messages:
                     type: array
                     items:
@@ -480,7 +484,7 @@ paths:
                         arrived: { $ref: "#/components/schemas/Seconds" }
                   lost:
                     type: array
-                    description: "Messages of the past that never arrived; none without `from` and `to`."
+                    description: Undelivered messages. Reported only with `from` and `to`.
                     items:
                       type: object
                       required: [from, to, channel, kind, at, reason]
@@ -489,11 +493,11 @@ paths:
                         to: { type: string }
                         channel: { type: string }
                         kind: { type: string }
-                        at: { type: number, description: When it was given up. }
+                        at: { type: number, description: Time at which the message was dropped. }
                         reason: { type: string, examples: [partitioned] }
                   writes:
                     type: array
-                    description: The latest write of each machine that had others keep copies of one.
+                    description: The latest replicated write of each coordinator.
                     items: { $ref: "#/components/schemas/WriteStory" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -505,14 +509,14 @@ paths:
     get:
       tags: [Watching]
       operationId: showTimeline
-      summary: The whole run at a glance
-      description: |-
-        Where to look: how much was logged, who led, which machines did not run, what people did and said.
-        Alerts and pages have a route of their own.
+      summary: Get the timeline
+      description: |
+        Summarizes log volume, leadership, node downtime, operator actions and diagnoses. Alerts and
+        notifications are at `/alerts`.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: From the start until now. Of phases and landmarks, the latest 2,000.
+          description: The run so far, with the latest 2,000 phases and landmarks.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Timeline" }
@@ -524,21 +528,21 @@ paths:
     get:
       tags: [Watching]
       operationId: readLog
-      summary: The lines of the log around an instant
-      description: Of long runs the latest 65,536 events are kept.
+      summary: Get log lines around a time
+      description: The latest 65,536 events are retained.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: at
           in: query
-          description: In virtual seconds; now unless given.
+          description: "Time in virtual seconds (default: now)."
           schema: { type: number, minimum: 0 }
         - name: level
           in: query
-          description: No line of a lower level.
+          description: Minimum log level.
           schema: { type: string, enum: [debug, info, warn, error], default: info }
       responses:
         "200":
-          description: The last 200 lines up to then, and the first 50 after it, in the order of time.
+          description: The last 200 lines up to `at` and the first 50 after it, in chronological order.
           content:
             application/json:
               schema:
@@ -552,9 +556,9 @@ paths:
                       type: object
                       required: [id, at, timestamp, node, level, component, kind, message, fields]
                       properties:
-                        id: { type: string, description: As in the stream of events. }
+                        id: { type: string, description: ID in the event stream. }
                         at: { $ref: "#/components/schemas/Seconds" }
-                        timestamp: { type: string, description: By the clock of whoever wrote it. }
+                        timestamp: { type: string, description: Timestamp from the node's own clock. }
                         node: { type: string }
                         level: { enum: [debug, info, warn, error] }
                         component: { type: string }
@@ -570,11 +574,11 @@ paths:
     get:
       tags: [Watching]
       operationId: listFaults
-      summary: What was broken, and how long
+      summary: List injected faults
       security: [{ trainer: [] }]
       responses:
         "200":
-          description: In the order of their beginnings; the latest 2,000.
+          description: The latest 2,000 faults, ordered by start time.
           content:
             application/json:
               schema:
@@ -588,7 +592,7 @@ paths:
                       type: object
                       required: [entry, command, nodes, from, to]
                       properties:
-                        entry: { type: string, description: "Its name in the scenario, or a command's id." }
+                        entry: { type: string, description: "Name of the timeline entry, or ID of the command." }
                         command: { type: string }
                         nodes: { type: array, items: { type: string } }
                         from: { $ref: "#/components/schemas/Seconds" }
@@ -602,11 +606,11 @@ paths:
     get:
       tags: [Watching]
       operationId: listDashboards
-      summary: The dashboards that there are
+      summary: List dashboards
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: Their names and titles.
+          description: Dashboard names and titles.
           content:
             application/json:
               schema:
@@ -631,16 +635,16 @@ paths:
     get:
       tags: [Watching]
       operationId: showDashboard
-      summary: A dashboard as it is now, or was
+      summary: Get a dashboard
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: at
           in: query
-          description: An instant before now, in virtual seconds.
+          description: "Past time in virtual seconds (default: now)."
           schema: { type: number, minimum: 0 }
       responses:
         "200":
-          description: Figures in base units, each with the query behind it.
+          description: Values in base units, each with its query.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Dashboard" }
@@ -652,8 +656,8 @@ paths:
     post:
       tags: [Watching]
       operationId: sql
-      summary: Ask in SQL what operators have on record
-      description: "`SHOW TABLES` lists what there is. Nothing can be changed."
+      summary: Run a SQL query
+      description: Queries are read-only. `SHOW TABLES` lists the tables.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         required: true
@@ -662,15 +666,15 @@ paths:
             schema: { $ref: "#/components/schemas/Question" }
             examples:
               clocks:
-                summary: Whose clock is wrong?
+                summary: Maximum clock offset by node
                 value:
                   query: SELECT node_id, max(abs(offset_ms)) AS worst FROM ntp_metrics GROUP BY node_id
               values:
-                summary: With a value for each question mark
+                summary: Query with a placeholder
                 value: { query: "SELECT count(*) FROM events WHERE level = ?", values: [warn] }
       responses:
         "200":
-          description: At most 10,000 rows.
+          description: The result, limited to 10,000 rows.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Rows" }
@@ -683,11 +687,11 @@ paths:
     get:
       tags: [Alerts]
       operationId: listAlerts
-      summary: Alerts and pages so far
+      summary: List alerts and notifications
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: Each time that a rule was true, and who was told.
+          description: Every alert activation and notification so far.
           content:
             application/json:
               schema:
@@ -708,14 +712,14 @@ paths:
       - name: fingerprint
         in: path
         required: true
-        description: As an Alertmanager names an alert; it stands in the list of alerts.
+        description: Alertmanager fingerprint, from the list of alerts.
         schema: { type: string }
         example: 360ba6a6b74e07a6
     post:
       tags: [Alerts]
       operationId: acknowledgeAlert
-      summary: Take an alert
-      description: The first to say so has it.
+      summary: Acknowledge an alert
+      description: Only the first acknowledgment of an alert is kept.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         content:
@@ -723,12 +727,12 @@ paths:
             schema:
               type: object
               properties:
-                by: { type: string, description: Your name. }
+                by: { type: string, description: Name of the responder. }
             examples:
               ada: { value: { by: ada } }
       responses:
         "200":
-          description: Who has which alert.
+          description: All acknowledgments.
           content:
             application/json:
               schema:
@@ -745,7 +749,7 @@ paths:
     get:
       tags: [Alerts]
       operationId: listSilences
-      summary: Silences, also those that are over
+      summary: List silences, including expired ones
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200": { $ref: "#/components/responses/Silences" }
@@ -754,10 +758,10 @@ paths:
     post:
       tags: [Alerts]
       operationId: silence
-      summary: Let nobody be paged for some alerts
-      description: |-
-        From now on, for an hour of virtual time unless told. Matchers that also take alerts without any
-        of the labels are refused, as an Alertmanager does.
+      summary: Create a silence
+      description: |
+        By default, the silence starts now and lasts one hour of virtual time. As in Alertmanager, at least
+        one matcher must not match the empty string.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         required: true
@@ -766,12 +770,12 @@ paths:
             schema: { $ref: "#/components/schemas/SilenceOrder" }
             examples:
               warnings:
-                summary: No warnings for ten minutes
+                summary: Silence warnings for ten minutes
                 value:
                   matchers: [{ name: severity, value: warn }]
                   duration: 10m
                   createdBy: ada
-                  comment: known, and being worked on
+                  comment: known issue, fix in progress
       responses:
         "200": { $ref: "#/components/responses/Silences" }
         "400": { $ref: "#/components/responses/BadRequest" }
@@ -789,7 +793,7 @@ paths:
     delete:
       tags: [Alerts]
       operationId: endSilence
-      summary: End a silence now
+      summary: Expire a silence
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200": { $ref: "#/components/responses/Silences" }
@@ -801,8 +805,10 @@ paths:
     get:
       tags: [Prometheus]
       operationId: scrapeSandbox
-      summary: All targets on one page, to be scraped
-      description: As text 0.0.4, or as OpenMetrics for whoever accepts it. A scraper needs `honor_labels`.
+      summary: Scrape all targets of a sandbox
+      description: |
+        Returns text format 0.0.4 or OpenMetrics, depending on `Accept`. Set `honor_labels` in the scrape
+        configuration.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200": { $ref: "#/components/responses/Exposition" }
@@ -817,14 +823,14 @@ paths:
     get:
       tags: [Prometheus]
       operationId: prometheus
-      summary: Prometheus's own interface, by the clock outside
-      description: |-
-        `query`, `query_range`, `series`, `labels`, `label/NAME/values`, `metadata`, `rules`, `alerts`,
-        `targets`, `format_query`, `query_exemplars` and `status/buildinfo`, as
-        [Prometheus documents them](https://prometheus.io/docs/prometheus/latest/querying/api/).
+      summary: Query the Prometheus API in wall-clock time
+      description: |
+        Supports `query`, `query_range`, `series`, `labels`, `label/NAME/values`, `metadata`, `rules`,
+        `alerts`, `targets`, `format_query`, `query_exemplars` and `status/buildinfo` of the [Prometheus
+        HTTP API](https://prometheus.io/docs/prometheus/latest/querying/api/).
 
-        Now is now: dates outside stand for those of the sandbox, whatever its speed, so that dashboards
-        work as they are. Errors have Prometheus's form.
+        Wall-clock timestamps are mapped to virtual time at any speed, so dashboards work unmodified. Errors
+        use the Prometheus format.
       security: [{ trainer: [] }, { onCall: [] }]
       responses: &prometheus
         "200": { $ref: "#/components/responses/PrometheusData" }
@@ -835,7 +841,7 @@ paths:
     post:
       tags: [Prometheus]
       operationId: prometheusForm
-      summary: The same with a form, for long queries
+      summary: Query in wall-clock time with a form body
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody: &form
         content:
@@ -856,14 +862,14 @@ paths:
     get:
       tags: [Prometheus]
       operationId: prometheusVirtual
-      summary: Prometheus's own interface, by the sandbox's clock
-      description: For programs that ask about instants of the run, such as `time=2026-11-01T09:02:00Z`.
+      summary: Query the Prometheus API in virtual time
+      description: Timestamps refer to the sandbox's clock, such as `time=2026-11-01T09:02:00Z`.
       security: [{ trainer: [] }, { onCall: [] }]
       responses: *prometheus
     post:
       tags: [Prometheus]
       operationId: prometheusVirtualForm
-      summary: The same with a form
+      summary: Query in virtual time with a form body
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody: *form
       responses: *prometheus
@@ -873,11 +879,11 @@ paths:
     get:
       tags: [Runbooks]
       operationId: listRunbooks
-      summary: The runbooks, and to which of them alerts point
+      summary: List runbooks
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: All of them.
+          description: All runbooks, with the alerts that link to each.
           content:
             application/json:
               schema:
@@ -895,12 +901,12 @@ paths:
     get:
       tags: [Runbooks]
       operationId: showRunbook
-      summary: A runbook as a checklist
-      description: Steps tick themselves by what somebody on call could see.
+      summary: Get a runbook checklist
+      description: Steps are checked off automatically, based on state that an on-call engineer can observe.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200": &checklist
-          description: How far people are with it.
+          description: The runbook and the state of each step.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Checklist" }
@@ -915,8 +921,8 @@ paths:
     post:
       tags: [Runbooks]
       operationId: tickStep
-      summary: Tick a step by hand
-      description: Steps count from 1. Step 0 begins anew, with none ticked.
+      summary: Mark a runbook step as done
+      description: Steps are numbered from 1. Step 0 resets the checklist.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200": *checklist
@@ -928,12 +934,12 @@ paths:
     get:
       tags: [Drills]
       operationId: showSaid
-      summary: What people on call have said, and which hints they got
-      description: All who are on call see the same. What is right comes out with the score.
+      summary: List diagnoses and hints
+      description: All trainees see the same list. Only the score reveals which diagnoses are correct.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: In the order in which it was said.
+          description: Diagnoses (`claims`) and hints in chronological order.
           content:
             application/json:
               schema:
@@ -967,10 +973,10 @@ paths:
     post:
       tags: [Drills]
       operationId: claim
-      summary: Say what is wrong, and where
-      description: |-
-        Detection is the first claim that is right. Whether it is comes out with the score. `nothing` says
-        that all is well.
+      summary: Submit a diagnosis
+      description: |
+        A diagnosis names a fault type and location, or `nothing` for a healthy cluster. Time to detect is
+        measured to the first correct diagnosis. Only the score reveals whether it is correct.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         required: true
@@ -984,11 +990,11 @@ paths:
                 claim: { type: string }
             examples:
               partition:
-                summary: Two members are cut off
+                summary: Two etcd members are partitioned
                 value: { who: ada, claim: "partition etcd-0,etcd-1" }
       responses:
         "200":
-          description: It was heard.
+          description: The diagnosis was recorded.
           content:
             application/json:
               schema:
@@ -1008,8 +1014,10 @@ paths:
     post:
       tags: [Drills]
       operationId: hint
-      summary: Ask for a hint, which costs
-      description: First where to look, then what it is, then which nodes; each about the oldest fault that nobody has found.
+      summary: Request a hint
+      description: |
+        Hints count against the score. They cover the oldest undiagnosed fault and reveal, in order, where
+        to look, the fault type, and the affected nodes.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         content:
@@ -1017,11 +1025,11 @@ paths:
             schema: { type: object, properties: { who: { type: string } } }
             examples:
               ada:
-                summary: Ada does not know what to do next
+                summary: Hint for the trainee ada
                 value: { who: ada }
       responses:
         "200":
-          description: The hint; level 0 where there is nothing to be told.
+          description: The hint. Level 0 means that no hint is available.
           content:
             application/json:
               schema:
@@ -1039,14 +1047,14 @@ paths:
     get:
       tags: [Drills]
       operationId: score
-      summary: Medals, with the reason for each
-      description: |-
-        The same history is lived through once more, which takes a while. Trainers can ask at any time, all others when
-        the drill is over.
+      summary: Get the drill score
+      description: |
+        Scoring replays the run, which can take some time. The score is available to the trainer at any
+        time, and to trainees after the drill ends.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: The score so far.
+          description: The medals so far, with evidence for each.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Score" }
@@ -1059,15 +1067,15 @@ paths:
     get:
       tags: [Drills]
       operationId: afterAction
-      summary: What is read after a drill
-      description: |-
-        One timeline, the medals with their reasons, what could be seen first, and what each act was worth.
-        For that the drill is lived through once more without each act. `Accept` chooses between a page, Markdown and JSON.
-        Trainers can ask at any time, all others when the drill is over.
+      summary: Get the drill debrief
+      description: |
+        Contains the timeline, the medals with evidence, the earliest symptoms, and the effect of each
+        operator action, measured by replaying the drill without it. `Accept` selects HTML, Markdown or
+        JSON. Available to the trainer at any time, and to trainees after the drill ends.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
-          description: A page that needs nothing from elsewhere.
+          description: The debrief. The HTML version is self-contained.
           content:
             text/html:
               schema: { type: string }
@@ -1084,8 +1092,9 @@ paths:
     get:
       tags: [History]
       operationId: report
-      summary: The verdict so far
-      description: The same history is lived through once more, which takes a while; the sandbox goes on.
+      summary: Get the run report
+      description: |
+        Replays the run up to the current time, which can take some time. The sandbox keeps running.
       security: [{ trainer: [] }]
       parameters:
         - name: format
@@ -1093,7 +1102,7 @@ paths:
           schema: { type: string, enum: [json, junit, openmetrics], default: json }
       responses:
         "200":
-          description: What the scenario expects and whether it came true, or all telemetry.
+          description: The verdict and expectation results or, with `openmetrics`, all metrics.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Report" }
@@ -1111,12 +1120,12 @@ paths:
     get:
       tags: [History]
       operationId: downloadRecording
-      summary: Everything that is needed to have the same history again
-      description: "`skew replay` reads it, and so does this server."
+      summary: Download a recording
+      description: A recording reproduces the run with `skew replay` or `POST /api/recordings`.
       security: [{ trainer: [] }]
       responses:
         "200":
-          description: A JSON object a line.
+          description: The recording as JSON Lines.
           content:
             application/x-ndjson:
               schema: { type: string }
@@ -1129,11 +1138,11 @@ paths:
     get:
       tags: [History]
       operationId: listActs
-      summary: What another future can do without
+      summary: List the commands that a fork can omit
       security: [{ trainer: [] }]
       responses:
         "200":
-          description: "What the scenario and people do, in the order of time; what is still to come is among it."
+          description: Faults and operator actions in chronological order, including scheduled ones.
           content:
             application/json:
               schema:
@@ -1143,20 +1152,19 @@ paths:
                   acts: { type: array, items: { $ref: "#/components/schemas/Act" } }
                   compared:
                     type: [number, "null"]
-                    description: |-
-                      How much has been lived through of two futures that this server compares now, from 0 to 1;
-                      null where it compares none.
+                    description: |
+                      Progress of the fork comparison on this server, from 0 to 1; null if none is running.
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
     post:
       tags: [History]
       operationId: fork
-      summary: Try another future
-      description: |-
-        Makes a sandbox with the same past up to an instant, and waits there. What is added or left out
-        afterwards makes the difference; both futures are lived through to their end and compared, unless
-        `compare` is false. Without a difference there is nothing to compare.
+      summary: Fork a sandbox
+      description: |
+        Creates a branch: a sandbox with the same history up to the fork time, paused there by default. If
+        the branch adds or omits commands, the server runs it and the baseline to the end and compares them,
+        unless `compare` is false.
       security: [{ trainer: [] }]
       requestBody:
         required: true
@@ -1165,13 +1173,13 @@ paths:
             schema: { $ref: "#/components/schemas/ForkOrder" }
             examples:
               heal:
-                summary: What if somebody had mended the network after 20 seconds?
+                summary: Heal the network at 20 seconds
                 value: { at: 20s, with: [{ command: chaos network heal }] }
       responses:
         "201":
-          description: The new sandbox, and what tells the two futures apart.
+          description: The new sandbox and its comparison with the baseline.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Forked" }
@@ -1185,19 +1193,19 @@ paths:
     post:
       tags: [History]
       operationId: uploadRecording
-      summary: Live through a recording as a new sandbox
-      description: |-
-        From the beginning, with every command at its instant. Send the file as it is, with
-        `curl --data-binary @FILE`.
+      summary: Create a sandbox from a recording
+      description: |
+        Replays the run from the start and applies each command at its recorded time. Upload the file
+        unmodified, with `curl --data-binary @FILE`.
       security: [{ server: [] }]
       parameters:
         - name: speed
           in: query
-          description: Virtual seconds a second; 0 begins with a paused one.
+          description: Virtual seconds per wall-clock second; 0 starts the sandbox paused.
           schema: { type: number, minimum: 0, maximum: 1000000, default: 1 }
         - name: rush
           in: query
-          description: Whether to go as fast as possible to where the recording ends, and to wait there.
+          description: Fast-forward to the end of the recording and pause there.
           schema: { type: boolean, default: false }
       requestBody:
         required: true
@@ -1206,9 +1214,9 @@ paths:
             schema: { type: string }
       responses:
         "201":
-          description: It lives.
+          description: The sandbox was created.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Founded" }
@@ -1221,9 +1229,9 @@ paths:
     post:
       tags: [Sweeps]
       operationId: beginSweep
-      summary: Run a scenario over many seeds
-      description: |-
-        Every server of a cluster takes part, beside its sandboxes. The result is stored for 90 days.
+      summary: Start a seed sweep
+      description: |
+        Runs a scenario once per seed, on all servers of a cluster. The result is stored for 90 days.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1234,7 +1242,9 @@ paths:
               required: [scenario, lastSeed]
               properties:
                 scenario:
-                  description: A name, the text of a scenario file, or the same as an object.
+                  description: |
+                    A scenario name, the contents of a scenario file, or the equivalent JSON object. The
+                    last part of a name is enough if it is unambiguous, as in `github-2018`.
                   type: [string, object]
                 model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
@@ -1245,9 +1255,9 @@ paths:
                 value: { scenario: calibration/loss-none, lastSeed: 2 }
       responses:
         "201":
-          description: It begins.
+          description: The job was started.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
@@ -1260,7 +1270,7 @@ paths:
     get:
       tags: [Sweeps]
       operationId: showSweep
-      summary: How far it is
+      summary: Get sweep progress
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Sweep" }
@@ -1271,7 +1281,7 @@ paths:
     delete:
       tags: [Sweeps]
       operationId: cancelSweep
-      summary: Begin no more of its seeds
+      summary: Cancel the remaining seeds
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Sweep" }
@@ -1285,12 +1295,12 @@ paths:
     get:
       tags: [Sweeps]
       operationId: readSweptScenario
-      summary: What it runs
-      description: With this text and a seed, a sandbox has the history of one of its runs.
+      summary: Get the scenario of a sweep
+      description: To reproduce a run, create a sandbox with this scenario and the run's seed and model.
       security: [{ server: [] }]
       responses:
         "200":
-          description: The scenario as it was when the sweep began.
+          description: The scenario as it was when the sweep started.
           content: { application/yaml: { schema: { type: string } } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -1302,21 +1312,22 @@ paths:
     get:
       tags: [Sweeps]
       operationId: showRuns
-      summary: What came of its seeds
-      description: A line for each run that is done, as `skew run --format json` writes them; 100 at a time.
+      summary: List the results of a sweep
+      description: |
+        One line per finished run, in the format of `skew run --format json`; at most 100 per request.
       security: [{ server: [] }]
       parameters:
         - name: from
           in: query
-          description: How many to leave out.
+          description: Number of results to skip.
           schema: { type: integer, minimum: 0, default: 0 }
         - name: failed
           in: query
-          description: Whether to leave aside those that passed.
+          description: Return only failed runs.
           schema: { type: boolean, default: false }
       responses:
         "200":
-          description: The runs, in the order of their seeds.
+          description: Runs in seed order.
           content:
             application/x-ndjson:
               schema: { type: string }
@@ -1330,10 +1341,10 @@ paths:
     post:
       tags: [Sweeps]
       operationId: beginSearch
-      summary: Look for faults that break a promise
-      description: |-
-        As `skew search` does. A server does one search at a time; the others wait. The result is stored
-        for 90 days.
+      summary: Start a fault search
+      description: |
+        Searches for fault schedules that violate a property, like `skew search`. A server runs one search
+        at a time and queues the others. The result is stored for 90 days.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1346,9 +1357,9 @@ paths:
                 value: { scenario: plain-cluster, promises: [alert], runs: 2 }
       responses:
         "201":
-          description: It begins, or waits for those before it.
+          description: The search was started or queued.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
@@ -1361,7 +1372,7 @@ paths:
     get:
       tags: [Sweeps]
       operationId: showSearch
-      summary: How far it is, and what it has found
+      summary: Get search progress and findings
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Search" }
@@ -1372,7 +1383,7 @@ paths:
     delete:
       tags: [Sweeps]
       operationId: cancelSearch
-      summary: Try no more; what was found stays
+      summary: Cancel a search and keep its findings
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Search" }
@@ -1385,11 +1396,11 @@ paths:
     get:
       tags: [Sweeps]
       operationId: listDecisions
-      summary: The decisions that can be priced by name
+      summary: List design decisions
       security: [{ server: [] }]
       responses:
         "200":
-          description: What was decided, and what that buys.
+          description: Each decision and its benefit (`principal`).
           content:
             application/json:
               schema:
@@ -1409,9 +1420,9 @@ paths:
     post:
       tags: [Sweeps]
       operationId: priceDecision
-      summary: Price a decision that trades truth for speed
-      description: |-
-        A sweep runs the same workload without the decision and with it, over the same seeds.
+      summary: Estimate the cost of a design decision
+      description: |
+        Runs a workload with and without a decision that trades consistency for speed, using the same seeds.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1421,24 +1432,24 @@ paths:
               type: object
               required: [decision]
               properties:
-                decision: { type: string, description: "A name, or the text of a decision's file." }
+                decision: { type: string, description: A decision name or the contents of a decision file. }
                 scenario:
-                  description: |-
-                    The workload: a name, the text of a scenario file, or the same as an object. Unless given,
-                    the one that the decision names, beside the shipped decisions.
+                  description: |
+                    The workload: a scenario name, the contents of a scenario file, or the equivalent JSON
+                    object (default: the decision's scenario, relative to the built-in decisions).
                   type: [string, object]
                 model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
-                lastSeed: { type: integer, description: "Ten seeds unless given; two are needed." }
+                lastSeed: { type: integer, description: "The range needs at least two seeds (default: ten seeds)." }
             examples:
               shipped:
-                summary: A shipped decision
+                summary: Built-in decision
                 value: { decision: carts-last-write-wins, lastSeed: 2 }
       responses:
         "201":
-          description: It begins.
+          description: The job was started.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
@@ -1451,13 +1462,13 @@ paths:
       - name: debt
         in: path
         required: true
-        description: As its making answered.
+        description: Job ID.
         schema: { type: string }
         example: 5f0c2a7e
     get:
       tags: [Sweeps]
       operationId: showDebt
-      summary: What a decision costs, as far as that is known
+      summary: Get the current cost estimate
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Debt" }
@@ -1468,7 +1479,7 @@ paths:
     delete:
       tags: [Sweeps]
       operationId: cancelDebt
-      summary: Begin no more of its runs
+      summary: Cancel a cost estimate
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Debt" }
@@ -1481,11 +1492,11 @@ paths:
     get:
       tags: [Sweeps]
       operationId: listRules
-      summary: The rule files that come with the program
+      summary: List the built-in rule files
       security: [{ server: [] }]
       responses:
         "200":
-          description: Their names and texts.
+          description: File names and contents.
           content:
             application/json:
               schema:
@@ -1506,11 +1517,10 @@ paths:
     post:
       tags: [Sweeps]
       operationId: tuneRules
-      summary: Judge alert rules by many futures
-      description: |-
-        Each seed is lived through with one fault of the scenario, which take turns, and again without any.
-        The rules are asked afterwards whom they would have woken, when, and in vain, and what other
-        thresholds would have done.
+      summary: Start an alert tuning job
+      description: |
+        Runs each seed twice: with one of the scenario's fault types, in rotation, and with no fault. Then
+        measures recall, time to detect and false positives for the rules and for alternative thresholds.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1519,7 +1529,7 @@ paths:
             schema: { $ref: "#/components/schemas/TuningOrder" }
             examples:
               clocks:
-                summary: One rule against one leap of a clock
+                summary: Test one rule against a clock step
                 value:
                   rules: "groups: [{name: clocks, interval: 15s, rules: [{alert: ClockSkewHigh, expr: abs(node_ntp_offset_seconds) > 0.2, for: 5m}]}]"
                   require: recall>=0.95,p95-delay<=2m
@@ -1527,9 +1537,9 @@ paths:
                   lastSeed: 2
       responses:
         "201":
-          description: It begins.
+          description: The job was started.
           headers:
-            Location: { description: Where it is., schema: { type: string } }
+            Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
               schema: { type: object, required: [id], properties: { id: { type: string } } }
@@ -1542,13 +1552,13 @@ paths:
       - name: tuning
         in: path
         required: true
-        description: As its making answered.
+        description: Job ID.
         schema: { type: string }
         example: 5f0c2a7e
     get:
       tags: [Sweeps]
       operationId: showTuning
-      summary: How far a tuning is, and what came of it
+      summary: Get tuning progress and results
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Tuning" }
@@ -1559,7 +1569,7 @@ paths:
     delete:
       tags: [Sweeps]
       operationId: cancelTuning
-      summary: Begin no more of its seeds
+      summary: Cancel the remaining seeds
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Tuning" }
@@ -1572,10 +1582,10 @@ paths:
     get:
       tags: [Team]
       operationId: showMaturity
-      summary: How ready the team is, and how that went
-      description: |-
-        Fifteen items of up to five points. Where runs of the last 30 days tell something, they decide; else
-        the team's own answer does.
+      summary: Get the maturity score and its history
+      description: |
+        Scores fifteen items from 0 to 5. Evidence from runs in the last 30 days takes precedence over the
+        team's self-assessment.
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Maturity" }
@@ -1585,11 +1595,11 @@ paths:
     put:
       tags: [Team]
       operationId: answerMaturity
-      summary: Say what no run can show
-      description: |-
-        Points for items, in place of all answers before. 0 is nothing of it; 1 is where
-        somebody knows how, 2 where it holds for one system, 3 for the systems that matter most, 4 for all,
-        5 where that was tried within the last three months as well.
+      summary: Submit a self-assessment
+      description: |
+        Replaces all previous answers. Points: 0, not in place; 1, a team member knows how; 2, in place for
+        one system; 3, for the critical systems; 4, for all systems; 5, also tested in the last three
+        months.
       security: [{ server: [] }]
       requestBody:
         required: true
@@ -1601,7 +1611,7 @@ paths:
               additionalProperties: { type: integer, minimum: 0, maximum: 5 }
             examples:
               three:
-                summary: What no run can show
+                summary: Items that runs cannot measure
                 value: { logical-clocks: 1, playbooks: 3, post-mortems: 2 }
       responses:
         "200": { $ref: "#/components/responses/Maturity" }
@@ -1613,26 +1623,26 @@ paths:
       - name: name
         in: path
         required: true
-        description: The dashboard.
+        description: Dashboard name.
         schema: { enum: [standup, truth-audit] }
         example: standup
       - name: scenario
         in: query
         required: true
-        description: By the name of its file.
+        description: Scenario name.
         schema: { type: string }
         example: truth-crisis
     get:
       tags: [Team]
       operationId: showTrend
-      summary: Whether it is better than last time
-      description: |-
-        The last ten runs of a scenario that are over, or were deleted after a minute at least, with a column
-        for each. The note of a row says what became of it since the run before.
+      summary: Compare a dashboard across runs
+      description: |
+        Has one column for each of the last ten runs of a scenario that ended, or were deleted after at
+        least a minute. Each row's note describes the change since the previous run.
       security: [{ server: [] }]
       responses:
         "200":
-          description: The runs, the latest last.
+          description: The runs, oldest first.
           content:
             application/json:
               schema:
@@ -1645,12 +1655,12 @@ paths:
                       type: object
                       required: [sandbox, ended, verdict, medal]
                       properties:
-                        sandbox: { type: string, description: Its id. }
+                        sandbox: { type: string, description: Sandbox ID. }
                         ended: { type: string, format: date-time }
-                        verdict: { enum: [passed, failed, null], description: Null where it was deleted before its end. }
-                        medal: { enum: [gold, silver, bronze, fail, null], description: Null where it was no drill. }
+                        verdict: { enum: [passed, failed, null], description: Null if the sandbox was deleted before the run ended. }
+                        medal: { enum: [gold, silver, bronze, fail, null], description: Null if the run was not a drill. }
                   dashboard:
-                    description: Null while there is no run. Its date is that on which the last one ended.
+                    description: Dated at the end of the latest run; null if there are no runs.
                     anyOf: [{ $ref: "#/components/schemas/Dashboard" }, { type: "null" }]
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -1660,7 +1670,7 @@ paths:
     get:
       tags: [Server]
       operationId: health
-      summary: Whether it lives
+      summary: Check liveness
       security: []
       responses:
         "200": { $ref: "#/components/responses/Word" }
@@ -1668,7 +1678,7 @@ paths:
     get:
       tags: [Server]
       operationId: readiness
-      summary: Whether the server is ready and its journal accepts writes
+      summary: Check readiness, including journal writes
       security: []
       responses:
         "200": { $ref: "#/components/responses/Word" }
@@ -1677,7 +1687,7 @@ paths:
     get:
       tags: [Server]
       operationId: scrapeServer
-      summary: How the server is, to be scraped
+      summary: Scrape the server's own metrics
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Exposition" }
@@ -1686,7 +1696,7 @@ paths:
     get:
       tags: [Server]
       operationId: openApi
-      summary: This description, for programs
+      summary: Get the OpenAPI document
       security: []
       responses:
         "200":
@@ -1698,11 +1708,11 @@ paths:
     get:
       tags: [Server]
       operationId: docs
-      summary: This description, for people
+      summary: Get the API reference as HTML
       security: []
       responses:
         "200":
-          description: One page that needs nothing from elsewhere.
+          description: A self-contained HTML page.
           content:
             text/html:
               schema: { type: string }
@@ -1710,10 +1720,10 @@ paths:
     get:
       tags: [Server]
       operationId: operations
-      summary: What to do when paged, by alert and by symptom
-      description: |-
-        The pages that people on call work from. They are the same for every sandbox. With `Accept:
-        text/markdown` they come as Markdown.
+      summary: Get the operations handbook index
+      description: |
+        Lists the on-call handbook's pages by alert and by symptom. They are the same for every sandbox.
+        Send `Accept: text/markdown` for Markdown.
       security: []
       responses:
         "200": { $ref: "#/components/responses/Page" }
@@ -1722,13 +1732,13 @@ paths:
       - name: page
         in: path
         required: true
-        description: A name from the index, or that of an alert. With `.md` behind it the page comes as Markdown.
+        description: A page name from the index, or an alert name. Append `.md` for Markdown.
         example: clocks
         schema: { type: string }
     get:
       tags: [Server]
       operationId: operationsPage
-      summary: One of the pages
+      summary: Get a handbook page
       security: []
       responses:
         "200": { $ref: "#/components/responses/Page" }
@@ -1739,81 +1749,81 @@ components:
     server:
       type: http
       scheme: bearer
-      description: |-
-        The server's token, `skew.http.token`. Whoever shows it may do everything. Where none is set,
-        everybody who reaches the server may.
+      description: |
+        The server token, `skew.http.token`, grants full access. If it is not set, these routes require no
+        authentication.
     trainer:
       type: http
       scheme: bearer
-      description: |-
-        The trainer's token of a sandbox. It is not needed where the server has no token and the sandbox is
-        no drill.
+      description: |
+        The trainer token of a sandbox. Not required if the server has no token and the sandbox is not a
+        drill.
     onCall:
       type: http
       scheme: bearer
-      description: |-
-        The token of whoever is on call in a sandbox. It is not needed where the server has no token: in a
-        drill everybody is on call then.
+      description: |
+        The on-call token of a sandbox. Not required if the server has no token: unauthenticated requests to
+        a drill then have the on-call role.
 
   parameters:
     id:
       name: id
       in: path
       required: true
-      description: The sandbox.
+      description: Sandbox ID.
       schema: { $ref: "#/components/schemas/Id" }
       example: k3v9m2x7qa
     prometheusPath:
       name: path
       in: path
       required: true
-      description: What stands behind `/api/v1/` at a Prometheus; it may have slashes.
+      description: Prometheus API path after `/api/v1/`; can contain slashes.
       schema: { type: string }
       example: query
     query:
       name: query
       in: query
-      description: PromQL, and beside it whatever else Prometheus takes.
+      description: PromQL expression. The other Prometheus parameters are also accepted.
       schema: { type: string }
       example: up
     sweep:
       name: sweep
       in: path
       required: true
-      description: The sweep, as its making answered.
+      description: Sweep ID.
       schema: { type: string }
       example: 5f0c2a7e
     search:
       name: search
       in: path
       required: true
-      description: The search, as its making answered.
+      description: Search ID.
       schema: { type: string }
       example: 5f0c2a7e
 
   responses:
     BadRequest:
-      description: Something in the request is wrong; `detail` says what.
+      description: Invalid request; see `detail`.
       content: &problem
         application/problem+json:
           schema: { $ref: "#/components/schemas/Problem" }
-    Unauthorized: { description: A token is missing or unknown., content: *problem }
-    Forbidden: { description: This is for the trainer., content: *problem }
+    Unauthorized: { description: The token is missing or invalid., content: *problem }
+    Forbidden: { description: The request requires the trainer role., content: *problem }
     Page:
-      description: A page to read.
+      description: A handbook page.
       content:
         text/html:
           schema: { type: string }
         text/markdown:
           schema: { type: string }
-    NotFound: { description: There is no such thing., content: *problem }
-    Conflict: { description: "It cannot be done as things stand: a limit, a finished run.", content: *problem }
-    TooLarge: { description: The body is longer than allowed., content: *problem }
-    TooMany: { description: "More at a time than allowed; wait a little.", content: *problem }
-    Interrupted: { description: Its server stopped before the job finished; submit it again., content: *problem }
-    Unavailable: { description: Not just now; try again., content: *problem }
+    NotFound: { description: The resource does not exist., content: *problem }
+    Conflict: { description: "The request conflicts with the current state, such as a reached limit or a finished run.", content: *problem }
+    TooLarge: { description: The request body exceeds the size limit., content: *problem }
+    TooMany: { description: A rate or concurrency limit was exceeded; retry later., content: *problem }
+    Interrupted: { description: The server stopped before the job finished; submit the job again., content: *problem }
+    Unavailable: { description: Temporarily unavailable; retry later., content: *problem }
     Sweep:
-      description: How far it is.
+      description: Job status.
       content:
         application/json:
           schema:
@@ -1821,7 +1831,7 @@ components:
             required: [id, model, scenario, seeds, done, failed, firstFailingSeed, over]
             properties:
               id: { type: string }
-              model: { type: integer, description: The model version of its runs. }
+              model: { type: integer, description: Model version of the job's runs. }
               scenario: { type: string }
               seeds: { type: integer }
               done: { type: integer }
@@ -1829,7 +1839,7 @@ components:
               firstFailingSeed: { type: [integer, "null"] }
               over: { type: boolean }
     Search:
-      description: What is known so far.
+      description: Search status and findings so far.
       content:
         application/json:
           schema:
@@ -1837,16 +1847,17 @@ components:
             required: [id, model, order, runs, over, problem, result]
             properties:
               id: { type: string }
-              model: { type: integer, description: The model version of its runs. }
+              model: { type: integer, description: Model version of the job's runs. }
               order: { $ref: "#/components/schemas/SearchOrder" }
-              runs: { type: integer, description: How many there will be. }
+              runs: { type: integer, description: Planned number of runs. }
               over: { type: boolean }
-              problem: { type: [string, "null"], description: Why there is nothing to search. }
+              problem: { type: [string, "null"], description: Reason the search could not run. }
               result:
-                description: As `skew search --format json` has it; null before the first run.
+                description: |
+                  The report in the format of `skew search --format json`; null before the first run.
                 anyOf: [{ $ref: "#/components/schemas/SearchReport" }, { type: "null" }]
     Tuning:
-      description: How far it is.
+      description: Job status.
       content:
         application/json:
           schema:
@@ -1854,21 +1865,24 @@ components:
             required: [id, model, order, scenario, seeds, done, over, problem, result, better]
             properties:
               id: { type: string }
-              model: { type: integer, description: The model version of its runs. }
+              model: { type: integer, description: Model version of the job's runs. }
               order: { $ref: "#/components/schemas/TuningOrder" }
               scenario: { type: string }
-              seeds: { type: integer, description: "Each is lived through twice." }
+              seeds: { type: integer, description: Number of seeds. Each is run twice. }
               done: { type: integer }
-              over: { type: boolean, description: "Whether nothing more will be done." }
-              problem: { type: [string, "null"], description: "Why it ended without a result." }
+              over: { type: boolean, description: Whether the job has ended. }
+              problem: { type: [string, "null"], description: Reason the job ended without a result. }
               result:
-                description: The report as `skew tune --format json` has it, once all seeds are done.
+                description: |
+                  The report in the format of `skew tune --format json`; null until all seeds have finished.
                 anyOf: [{ $ref: "#/components/schemas/TuningReport" }, { type: "null" }]
               better:
                 type: [string, "null"]
-                description: The rules with all that is recommended, and else as they are; null where there is nothing.
+                description: The rule file with all recommendations applied; null if there are none.
     Debt:
-      description: The ledger as `skew debt --format json` has it, surer with every seed that is done.
+      description: |
+        Job status, with the ledger in the format of `skew debt --format json`. The estimate is updated as
+        seeds finish.
       content:
         application/json:
           schema:
@@ -1876,18 +1890,18 @@ components:
             required: [id, model, runs, done, over, stoppedSeed, ledger]
             properties:
               id: { type: string }
-              model: { type: integer, description: The model version of its runs. }
-              runs: { type: integer, description: Two for each seed. }
+              model: { type: integer, description: Model version of the job's runs. }
+              runs: { type: integer, description: "Total number of runs, two per seed." }
               done: { type: integer }
               over: { type: boolean }
               stoppedSeed:
-                description: One that is left out, since a broken promise has stopped its run.
+                description: A seed that was excluded because an invariant violation stopped its run.
                 type: [integer, "null"]
               ledger:
-                description: Null until two seeds are done.
+                description: Null until two seeds have finished.
                 anyOf: [{ $ref: "#/components/schemas/Ledger" }, { type: "null" }]
     Maturity:
-      description: The score.
+      description: The maturity score.
       content:
         application/json:
           schema:
@@ -1908,11 +1922,11 @@ components:
                     area: { enum: [monitoring, alerting, response] }
                     title: { type: string }
                     points: { type: integer, minimum: 0, maximum: 5 }
-                    source: { enum: [measured, answered, open], description: "Open: nobody was asked yet." }
+                    source: { enum: [measured, answered, open], description: "`open` means neither measured nor answered." }
                     evidence: { type: string }
-                    next: { type: string, description: What earns the next point. }
+                    next: { type: string, description: Requirement for the next point. }
               history:
-                description: A point for each day on which the score changed.
+                description: One entry for each day on which the score changed.
                 type: array
                 items:
                   type: object
@@ -1930,19 +1944,19 @@ components:
             properties:
               silences: { type: array, items: { $ref: "#/components/schemas/Silence" } }
     Exposition:
-      description: Metrics.
+      description: Metrics in a Prometheus exposition format.
       content:
         text/plain:
           schema: { type: string }
         application/openmetrics-text:
           schema: { type: string }
     Word:
-      description: "Yes."
+      description: The check passed.
       content:
         text/plain:
           schema: { type: string }
     PrometheusData:
-      description: The answer, as Prometheus gives it.
+      description: A Prometheus API success response.
       content:
         application/json:
           schema:
@@ -1953,11 +1967,11 @@ components:
               data: true
               warnings: { type: array, items: { type: string } }
               infos:
-                description: Why a query has no answer, or means something else, with line and column.
+                description: Explanations of an empty result or a likely query error, with line and column.
                 type: array
                 items: { type: string }
     PrometheusError:
-      description: Why there is no answer, as Prometheus says it.
+      description: A Prometheus API error response.
       content:
         application/json:
           schema:
@@ -1970,8 +1984,8 @@ components:
 
   schemas:
     Id: { type: string, pattern: "^[a-z0-9]{10}$" }
-    Seconds: { type: number, description: Virtual seconds since the sandbox began. }
-    Moment: { type: [number, "null"], description: The same; null for what has not happened. }
+    Seconds: { type: number, description: Virtual seconds since the start of the run. }
+    Moment: { type: [number, "null"], description: Virtual seconds since the start of the run; null if the event has not occurred. }
     Labels: { type: object, additionalProperties: { type: string } }
     Severity: { enum: [none, ok, warn, alert, page] }
     Problem:
@@ -1980,15 +1994,15 @@ components:
       properties:
         title: { type: string }
         status: { type: integer }
-        detail: { type: string, description: "What is wrong, and what would be right." }
+        detail: { type: string, description: Explanation of the error. }
         problems:
           type: array
-          description: "Everything that is wrong with a file, with lines and columns."
+          description: All errors in a submitted file, with line and column.
           items: { type: string }
-        line: { type: integer, description: Of the body. }
+        line: { type: integer, description: Line of the error in the request body. }
         column: { type: integer }
-        limit: { type: integer, description: What was passed. }
-        allow: { type: string, description: Methods that work here. }
+        limit: { type: integer, description: The limit that was exceeded. }
+        allow: { type: string, description: Allowed methods. }
     Scenario:
       type: object
       required: [name, kind, teaches, description, durationSeconds, nodes]
@@ -1996,57 +2010,59 @@ components:
         name: { type: string, examples: [truth-crisis, incidents/github-2018] }
         kind:
           type: string
-          description: "The folder it lies in; `drills` and `faults` for those beside the folders."
+          description: The scenario's subdirectory; `drills` or `faults` for top-level scenarios.
           examples: [drills, faults, incidents, calibration]
-        teaches: { type: string, description: What one can learn from it. }
+        teaches: { type: string, description: Learning objective. }
         description: { type: string }
         durationSeconds: { $ref: "#/components/schemas/Seconds" }
-        nodes: { type: integer, description: "How many there are, without clients." }
-        problem: { type: string, description: Why it cannot be run. }
+        nodes: { type: integer, description: "Number of nodes, excluding clients." }
+        problem: { type: string, description: Reason the scenario cannot run. }
     TuningOrder:
       type: object
       required: [rules, scenario]
       properties:
         model: { type: integer, description: "Overrides the model version of the scenario." }
-        rules: { type: string, description: "The text of a rule file of Prometheus." }
-        against: { type: string, description: "That of an older version, to say what has changed." }
+        rules: { type: string, description: Contents of a Prometheus rule file. }
+        against: { type: string, description: Contents of a baseline rule file to compare with. }
         alertmanager:
           type: string
-          description: |-
-            The text of an Alertmanager configuration. With it, what people are told is held against
-            what is required, and not when alerts fire.
-        require: { type: string, description: "What all rules together must achieve." }
+          description: |
+            Contents of an Alertmanager configuration. If set, requirements are checked against
+            notifications instead of firing alerts.
+        require: { type: string, description: Requirements for the rule set as a whole. }
         scenario:
-          description: What can go wrong. A name, the text of a scenario file, or the same as an object.
+          description: |
+            The scenario with the faults to detect: a name, the contents of a file, or the equivalent JSON
+            object.
           type: [string, object]
         firstSeed: { type: integer, default: 1 }
-        lastSeed: { type: integer, description: "Twenty seeds unless given; two are needed." }
+        lastSeed: { type: integer, description: "The range needs at least two seeds (default: twenty seeds)." }
     SearchOrder:
       type: object
       required: [scenario]
       properties:
         model: { type: integer, description: "Overrides the model version of the scenario." }
         scenario:
-          description: A name, or the text of a scenario file. Its own timeline is left out.
+          description: A scenario name or the contents of a scenario file. Its timeline is ignored.
           type: string
         rules:
-          description: The text of a rule file that is to page somebody; the shipped rules unless given.
+          description: "Contents of the rule file that is expected to page (default: the built-in rules)."
           type: string
         promises:
-          description: |-
-            What is to be broken. Unless given, alert where there are rules, else invariant and
-            service-level.
+          description: |
+            Properties to check (default: `alert` if `rules` is set, otherwise `invariant` and
+            `service-level`).
           type: array
           items: { enum: [invariant, service-level, medal, alert] }
         grace:
-          description: How long users may be served badly before somebody is paged.
+          description: Maximum duration of an SLO violation without a page.
           type: string
           default: 2m
         runs: { type: integer, minimum: 1, maximum: 10000, default: 200 }
         seed: { type: integer, default: 1 }
     Interval:
       type: object
-      description: With its 95 % confidence interval; null where there is none.
+      description: An estimate with its 95% confidence interval; null where undefined.
       required: [value, low, high]
       properties:
         value: { type: [number, "null"] }
@@ -2054,12 +2070,12 @@ components:
         high: { type: [number, "null"] }
     AlertScore:
       type: object
-      description: How good alarms are, over many futures. Delays are seconds, null for never.
+      description: Alert quality across runs. Times to detect are in seconds; null means never detected.
       required: [faults, precision, falseAlarms, falseAlarmsPerWeek, alwaysOn, resetSeconds]
       properties:
         faults:
           type: object
-          description: By the kind of fault.
+          description: Results by fault type.
           additionalProperties:
             type: object
             required: [found, of, recall, p50, p95, p99, flaps]
@@ -2070,12 +2086,12 @@ components:
               p50: { type: [number, "null"] }
               p95: { type: [number, "null"] }
               p99: { type: [number, "null"] }
-              flaps: { type: number, description: "How often it began again, for each time that it was found." }
+              flaps: { type: number, description: Mean number of repeat firings per detected fault. }
         precision: { $ref: "#/components/schemas/Interval" }
         falseAlarms: { type: integer }
         falseAlarmsPerWeek: { $ref: "#/components/schemas/Interval" }
-        alwaysOn: { type: boolean, description: "Whether it comes by itself, and stays." }
-        resetSeconds: { type: [number, "null"], description: How long an alarm outlives its fault. }
+        alwaysOn: { type: boolean, description: Whether the alert fires without a fault and does not resolve. }
+        resetSeconds: { type: [number, "null"], description: Time from the end of a fault until the alert resolves. }
     AlertSetting:
       type: object
       required: [expr, for]
@@ -2090,7 +2106,8 @@ components:
         for: { type: string }
         unnoticedSeconds:
           type: number
-          description: How long the faults that any setting of this rule finds go unnoticed, on average.
+          description: |
+            Mean time that faults stay undetected, over the faults that any setting of this rule detects.
         falseAlarmsPerWeek: { $ref: "#/components/schemas/Interval" }
     JudgedRule:
       type: object
@@ -2102,22 +2119,23 @@ components:
         score: { $ref: "#/components/schemas/AlertScore" }
         silence:
           type: object
-          description: Why it never fired; missing where it did.
+          description: Reason the rule never fired; omitted if it fired.
           required: [tested, reason]
           properties:
-            tested: { type: boolean, description: Whether the scenario could have made it fire. }
+            tested: { type: boolean, description: Whether the scenario could have triggered the rule. }
             reason: { type: string }
         tried:
           type: array
-          description: Other thresholds and holds, one for each outcome; the rule as it is comes first.
+          description: |
+            Thresholds and `for` durations tried, one per distinct outcome. The current setting is first.
           items: { $ref: "#/components/schemas/TriedSetting" }
         front:
           type: array
-          description: Those of which no other is both quicker and calmer.
+          description: The Pareto front of time to detect and false positives.
           items: { $ref: "#/components/schemas/TriedSetting" }
         advice:
           type: object
-          description: "What to write instead; missing where nothing was better, also on fresh seeds."
+          description: Recommended setting; omitted if no improvement was confirmed on held-out seeds.
           required: [expr, for, before, after]
           properties:
             expr: { type: string }
@@ -2132,7 +2150,7 @@ components:
         file: { type: string }
         findings:
           type: array
-          description: What the text alone shows.
+          description: Findings of static analysis.
           items:
             type: object
             required: [check, problem, better]
@@ -2143,26 +2161,26 @@ components:
         scenario: { type: string }
         seeds:
           type: object
-          description: Settings are chosen on the first half, and proved on the others.
+          description: Settings are selected on the first half of the seeds and validated on the rest.
           required: [first, lastOfChoice, last]
           properties:
             first: { type: integer }
             lastOfChoice: { type: integer }
             last: { type: integer }
         runs: { type: integer }
-        cutShort: { type: integer, description: Runs that a broken promise ended early. }
-        virtualSeconds: { type: number, description: Of all runs together. }
+        cutShort: { type: integer, description: Number of runs stopped early by an invariant violation. }
+        virtualSeconds: { type: number, description: Total virtual time of all runs. }
         all:
-          description: "All rules together: a fault is found when one of them finds it."
+          description: Score of the whole rule set. A fault counts as detected if any rule detects it.
           allOf: [{ $ref: "#/components/schemas/AlertScore" }]
         firstBy:
           type: object
-          description: The rule that finds each fault soonest.
+          description: The rule that detects each fault type first.
           additionalProperties: { type: string }
         rules: { type: array, items: { $ref: "#/components/schemas/JudgedRule" } }
         additions:
           type: object
-          description: Shipped rules that find what these miss, by the kind of fault.
+          description: Built-in rules that detect the missed faults, by fault type.
           additionalProperties:
             type: object
             required: [file, name, expr, for, reads, score]
@@ -2173,7 +2191,7 @@ components:
               for: { type: string }
               reads:
                 type: array
-                description: "Recording rules that it needs, each before those that read it."
+                description: Required recording rules, in dependency order.
                 items:
                   type: object
                   required: [record, expr]
@@ -2183,21 +2201,22 @@ components:
               score: { $ref: "#/components/schemas/AlertScore" }
         mistakes:
           type: array
-          description: "Runs in which no rule found a fault, or some fired for nothing."
+          description: Runs with a missed fault or a false positive.
           items: { $ref: "#/components/schemas/RuleMistake" }
         told:
-          description: Everybody together whom the Alertmanager tells.
+          description: Score of the notifications to all Alertmanager receivers combined.
           allOf: [{ $ref: "#/components/schemas/AlertScore" }]
         receivers: { type: object, additionalProperties: { $ref: "#/components/schemas/AlertScore" } }
         against:
           type: object
-          description: The older version; missing without one.
+          description: Comparison with the baseline rules; omitted if none were given.
           required: [all, unnoticedSeconds]
           properties:
             all: { $ref: "#/components/schemas/AlertScore" }
             unnoticedSeconds:
               type: object
-              description: "How much longer each kind of fault goes unnoticed with the new one, seed by seed."
+              description: |
+                Increase in undetected time over the baseline for each fault type, paired by seed.
               additionalProperties: { $ref: "#/components/schemas/Interval" }
         required:
           type: array
@@ -2210,17 +2229,18 @@ components:
               found: { type: string }
     RuleMistake:
       type: object
-      description: "A run to look at: make a sandbox of the scenario with this seed and fault."
+      description: |
+        A missed fault or false positive. To reproduce it, create a sandbox with this seed and fault.
       required: [seed, fault, fromSeconds, untilSeconds, alarms]
       properties:
         seed: { type: integer }
-        fault: { type: [string, "null"], description: That no rule found; null where nothing was wrong. }
+        fault: { type: [string, "null"], description: The missed fault; null for a run without a fault. }
         fromSeconds: { type: number }
         untilSeconds: { type: number }
-        alarms: { type: array, description: Rules that fired for nothing., items: { type: string } }
+        alarms: { type: array, description: Rules that fired as false positives., items: { type: string } }
     SilentAlert:
       type: object
-      description: An alert that could have paged somebody.
+      description: An alert that did not page, with the cause.
       required: [alert, cause, reason]
       properties:
         alert: { type: string }
@@ -2231,12 +2251,12 @@ components:
       required: [scenario, runs, broken, noise, blind, findings, tried, pairs]
       properties:
         scenario: { type: string }
-        runs: { type: integer, description: How many were tried. }
-        broken: { type: integer, description: How many of them broke a promise. }
-        noise: { type: array, description: Alerts that fire when nothing is wrong; no pages., items: { type: string } }
+        runs: { type: integer, description: Number of finished runs. }
+        broken: { type: integer, description: Number of runs that violated a property. }
+        noise: { type: array, description: Alerts that fire without a fault. They do not count as pages., items: { type: string } }
         blind:
           type: array
-          description: Alerts that had nothing to read in any run.
+          description: Alerts that had no input series in any run.
           items: { $ref: "#/components/schemas/SilentAlert" }
         findings: { type: array, items: { $ref: "#/components/schemas/SearchFinding" } }
         tried:
@@ -2249,8 +2269,8 @@ components:
               target: { type: string }
               strength: { type: string }
               runs: { type: integer }
-              outages: { type: integer, description: In which users were served badly. }
-              breaches: { type: integer, description: In which a promise was broken. }
+              outages: { type: integer, description: Number of runs with an SLO violation. }
+              breaches: { type: integer, description: Number of runs that violated a property. }
         pairs:
           type: array
           items:
@@ -2265,14 +2285,14 @@ components:
       required: [name, promise, kinds, faults, smallest, runs, firstRun, seed, scenario, timeline, silent]
       properties:
         name: { type: string }
-        promise: { type: string, description: What was broken. }
+        promise: { type: string, description: The violated property. }
         kinds: { type: array, items: { type: string } }
-        faults: { type: array, description: As a timeline has them., items: { type: string } }
-        smallest: { type: boolean, description: Whether nothing can be taken from it. }
-        runs: { type: integer, description: In how many it was met. }
+        faults: { type: array, description: "The fault schedule, in timeline syntax.", items: { type: string } }
+        smallest: { type: boolean, description: Whether the schedule cannot be shrunk further. }
+        runs: { type: integer, description: Number of runs with this finding. }
         firstRun: { type: integer }
-        seed: { type: integer, description: With which the scenario fails again. }
-        scenario: { type: string, description: The text of a file. }
+        seed: { type: integer, description: Seed that reproduces the failure. }
+        scenario: { type: string, description: Contents of a scenario file that reproduces the failure. }
         timeline:
           type: array
           items:
@@ -2284,7 +2304,7 @@ components:
               text: { type: string }
         silent:
           type: array
-          description: Who came nearest to paging somebody first.
+          description: Alerts that did not page, closest to paging first.
           items: { $ref: "#/components/schemas/SilentAlert" }
     ScenarioOutline:
       type: object
@@ -2292,58 +2312,62 @@ components:
       properties:
         name: { type: string }
         durationSeconds: { $ref: "#/components/schemas/Seconds" }
-        nodes: { type: object, description: How many there are of each role., additionalProperties: { type: integer } }
-        expectations: { type: integer, description: How many things it expects to come true. }
+        nodes: { type: object, description: Number of nodes by role., additionalProperties: { type: integer } }
+        expectations: { type: integer, description: Number of expectations. }
         faults:
           type: array
-          description: In the order of the file.
+          description: Faults in file order.
           items:
             type: object
             required: [command, atSeconds]
             properties:
               command: { type: string }
               atSeconds: { $ref: "#/components/schemas/Seconds" }
-              latestSeconds: { type: number, description: "Missing where chance has no say in when it begins." }
-              forSeconds: { type: number, description: "Missing where it lasts until it is ended, or is done at once." }
-              everySeconds: { type: number, description: Missing where it comes once. }
-              untilSeconds: { type: number, description: No beginning is later. }
+              latestSeconds: { type: number, description: Latest start time; omitted if the start time is not random. }
+              forSeconds: { type: number, description: Duration; omitted if the fault is instantaneous or lasts until cleared. }
+              everySeconds: { type: number, description: Repeat interval; omitted if the fault does not repeat. }
+              untilSeconds: { type: number, description: Latest start time of a repetition. }
     SandboxOrder:
       type: object
       required: [scenario]
       properties:
         scenario:
           type: [string, object]
-          description: "A name, the text of a scenario file, or the same as an object."
-        seed: { type: integer, default: 1, description: The same seed gives the same history. }
+          description: |
+            A scenario name, the contents of a scenario file, or the equivalent JSON object. The last part
+            of a name is enough if it is unambiguous, as in `github-2018`.
+        seed: { type: integer, default: 1, description: Random seed. The same seed and commands reproduce the same run. }
         model:
           type: integer
           minimum: 1
-          description: "Version of the simulation model (default: the scenario's own, or else 2)."
+          description: "Version of the simulation model (default: the scenario's `model`, or 2)."
         speed:
           type: number
           default: 1
           minimum: 0
           maximum: 1000000
-          description: Virtual seconds a second; 0 begins with a paused one.
+          description: Virtual seconds per wall-clock second; 0 starts the sandbox paused.
         rules:
           type: string
-          description: A rule file of Prometheus to watch it by; the shipped rules unless given.
+          description: "Contents of a Prometheus rule file (default: the built-in rules)."
         fault:
           type: string
-          description: |-
-            The only kind of fault that happens, as when rules are judged, or `none`; all of the scenario unless
-            given.
+          description: |
+            Inject only this fault type, as a tuning run does, or `none` (default: all faults of the
+            scenario).
           examples: [partition, clock-skew, none]
         drill:
           type: boolean
           default: false
-          description: "Whether somebody without a token is on call, not the trainer."
+          description: |
+            Run as a drill: requests without a token get the on-call role instead of the trainer role.
         hints:
           type: integer
           default: 3
           minimum: 0
           maximum: 3
-          description: "How many hints about one fault a drill gives: where to look, what it is, which nodes."
+          description: |
+            Maximum hint level per fault: 1, where to look; 2, the fault type; 3, the affected nodes.
     Founded:
       type: object
       required: [id, scenario, seed, tokens]
@@ -2354,8 +2378,10 @@ components:
         model: { type: integer, description: Version of the simulation model. }
         verified:
           type: boolean
-          description: "For a recording: whether all of it was replayed within five seconds, with equal hashes."
-        divergence: { type: string, description: "For a recording: where the replay first differs." }
+          description: |
+            Recordings only. Whether the whole recording was replayed within five seconds with matching
+            hashes.
+        divergence: { type: string, description: Recordings only. The first checkpoint at which the replay diverged. }
         tokens:
           type: object
           required: [trainer, onCall]
@@ -2379,7 +2405,7 @@ components:
         comparison: { $ref: "#/components/schemas/Comparison" }
     Comparison:
       type: object
-      description: "What `skew fork --format json` prints: the run as it was, and the other future."
+      description: Comparison of the baseline and the branch, in the format of `skew fork --format json`.
       required: [fork, same, common, divergence, measures, timeline, alerts, base, forked]
       properties:
         fork:
@@ -2396,10 +2422,10 @@ components:
                   at: { $ref: "#/components/schemas/Seconds" }
                   command: { type: string }
             without: { type: array, items: { $ref: "#/components/schemas/Act" } }
-        same: { type: boolean, description: Whether the difference made none. }
+        same: { type: boolean, description: Whether both runs are identical. }
         common:
           type: [object, "null"]
-          description: The last second that both have.
+          description: The last checkpoint that both runs share.
           required: [at, events, traceHash]
           properties:
             at: { $ref: "#/components/schemas/Seconds" }
@@ -2407,7 +2433,7 @@ components:
             traceHash: { type: string }
         divergence:
           type: [object, "null"]
-          description: The first events that differ; null for a history that has ended.
+          description: The first events that differ. A side is null if its run had ended.
           required: [base, forked]
           properties:
             base: { $ref: "#/components/schemas/Traced" }
@@ -2420,24 +2446,24 @@ components:
             properties:
               base: { type: [number, "null"] }
               forked: { type: [number, "null"] }
-              unit: { type: string, description: As of a dashboard's figures. }
+              unit: { type: string, description: Same units as dashboard values. }
               change: { enum: [better, worse, other] }
-              notable: { type: boolean, description: Whether people want to read of it. }
+              notable: { type: boolean, description: Whether the change is worth highlighting. }
         timeline: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         base: { $ref: "#/components/schemas/Report" }
         forked: { $ref: "#/components/schemas/Report" }
     Traced:
       type: [object, "null"]
-      description: An event as a line of a trace has it.
+      description: An event in trace format.
       required: [at, kind]
       properties:
-        at: { type: string, description: "Virtual seconds, to the nanosecond." }
+        at: { type: string, description: "Virtual seconds, with nanosecond precision." }
         kind: { type: string }
       additionalProperties: true
     Difference:
       type: object
-      description: What happened in one future only, or at another time.
+      description: An event that occurred in only one run, or at different times.
       required: [what, base, forked]
       properties:
         what: { type: string }
@@ -2447,25 +2473,25 @@ components:
       type: object
       required: [name, at, command]
       properties:
-        name: { type: string, description: "For `without` of a fork." }
+        name: { type: string, description: Name to use in a fork's `without` list. }
         at: { $ref: "#/components/schemas/Seconds" }
         command: { type: string }
     ForkOrder:
       type: object
       properties:
-        at: { type: string, description: "Where the other future begins, as `5m`; now unless given." }
+        at: { type: string, description: "Fork time, such as `5m` (default: now)." }
         with:
           type: array
-          description: What is done besides.
+          description: Commands to add.
           items:
             type: object
             required: [command]
             properties:
-              at: { type: string, description: At the fork unless given. }
+              at: { type: string, description: "Time of the command (default: the fork time)." }
               command: { type: string }
         without:
           type: array
-          description: What is not done, each by its name or a part of its line.
+          description: Commands to omit, each identified by its name or a substring.
           items: { type: string }
         speed: { type: number, minimum: 0, maximum: 1000000, default: 0 }
         compare: { type: boolean, default: true }
@@ -2474,9 +2500,9 @@ components:
       required: [name, symptom, alerts, calledFor]
       properties:
         name: { type: string }
-        symptom: { type: string, description: What somebody sees who needs it. }
-        alerts: { type: array, items: { type: string }, description: Those that point to it. }
-        calledFor: { type: boolean, description: Whether one of them fires. }
+        symptom: { type: string, description: The symptom that the runbook addresses. }
+        alerts: { type: array, items: { type: string }, description: Alerts that link to the runbook. }
+        calledFor: { type: boolean, description: Whether any of these alerts is firing. }
     Checklist:
       type: object
       required: [name, symptom, alerts, calledFor, contact, escalation, steps]
@@ -2495,15 +2521,15 @@ components:
         number: { type: integer }
         do: { type: string }
         why: { type: string }
-        run: { type: string, description: A line of the shell that does it. }
-        choose: { type: array, items: { type: string }, description: The answers where it is a question. }
-        if: { type: string, description: The answer after which it is needed. }
+        run: { type: string, description: Shell command that performs the step. }
+        choose: { type: array, items: { type: string }, description: Options of a decision step. }
+        if: { type: string, description: The option that makes this step necessary. }
         state:
           enum: [done, begun, next, open, not-needed]
-          description: Begun is what somebody did without its effect being seen yet.
+          description: "`begun` means that the action was taken but its effect is not yet visible."
         ticksItself: { type: boolean }
         since: { $ref: "#/components/schemas/Seconds" }
-        problem: { type: string, description: Why nobody can tell whether it is done. }
+        problem: { type: string, description: Reason the step's completion cannot be checked. }
     Score:
       type: object
       required: [medal, faults, calm, dataLoss, claims, hints]
@@ -2542,7 +2568,7 @@ components:
               who: { type: string }
               text: { type: string }
     FaultClass:
-      description: What a claim can say, beside `nothing`.
+      description: Fault types for a diagnosis, in addition to `nothing`.
       enum:
         - partition
         - delay
@@ -2568,7 +2594,7 @@ components:
       required: [medal, value, evidence]
       properties:
         medal: { $ref: "#/components/schemas/Medal" }
-        value: { type: [number, "null"], description: What was measured; null for what never came to pass. }
+        value: { type: [number, "null"], description: Measured value; null if the event never occurred. }
         evidence: { type: string }
     Printed:
       type: object
@@ -2586,44 +2612,45 @@ components:
         state: { $ref: "#/components/schemas/State" }
         speed: { type: number }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
-        date: { type: string, format: date-time, description: The date in the sandbox. }
+        date: { type: string, format: date-time, description: Current date and time in the sandbox. }
         model: { type: integer, description: Version of the simulation model. }
-        limit: { type: string, description: The memory limit at which the server paused it. }
+        limit: { type: string, description: The memory limit that caused the server to pause the sandbox. }
         divergence:
           type: string
-          description: |-
-            Where the run differs from its stored history. Other responses about the sandbox have the same
-            text in the header `X-Skew-Divergence`.
-        scenario: { type: string, description: For the trainer. }
-        seed: { type: integer, description: For the trainer. }
-        endSeconds: { type: number, description: "When the run is over, for the trainer." }
+          description: |
+            The point at which the run diverged from its stored history. Other responses for the sandbox
+            carry the same text in the `X-Skew-Divergence` header.
+        scenario: { type: string, description: Trainer only. }
+        seed: { type: integer, description: Trainer only. }
+        endSeconds: { type: number, description: End time of the run. Trainer only. }
         traceHash:
           type: string
-          description: "Of all events up to `traceHashAt`: equal histories have equal hashes. For the trainer."
-        traceHashAt: { type: number, description: For the trainer. }
+          description: |
+            Hash of all events up to `traceHashAt`; identical runs have the same hash. Trainer only.
+        traceHashAt: { type: number, description: Trainer only. }
     State: { enum: [paused, running, rushing, over] }
     Time:
       type: object
       required: [state, speed, virtualSeconds]
       properties:
         state: { $ref: "#/components/schemas/State" }
-        speed: { type: number, description: Virtual seconds a second. }
+        speed: { type: number, description: Virtual seconds per wall-clock second. }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
     ClockOrder:
       type: object
       properties:
         action:
           enum: [pause, resume, speed, step, run-until]
-          description: "`speed` where there is just that."
-        speed: { type: number, minimum: 0, maximum: 1000000, description: Virtual seconds a second. }
-        by: { type: string, default: 1s, description: How far a step goes. }
-        until: { type: string, description: "Where `run-until` stops, counted from the start." }
+          description: Can be omitted if only `speed` is set.
+        speed: { type: number, minimum: 0, maximum: 1000000, description: Virtual seconds per wall-clock second. }
+        by: { type: string, default: 1s, description: Duration of a `step`. }
+        until: { type: string, description: "Target of `run-until`, measured from the start of the run." }
     CommandOrder:
       type: object
       required: [command]
       properties:
-        command: { type: string, description: A line as in a scenario's timeline. }
-        id: { type: string, description: Of your choice. The same command under the same id is done once. }
+        command: { type: string, description: A command in timeline syntax. }
+        id: { type: string, description: Idempotency key. A command repeated with the same ID is applied once. }
     Done:
       type: object
       required: [id, command, at, refused, outcome]
@@ -2631,7 +2658,7 @@ components:
         id: { type: string }
         command: { type: string }
         at: { $ref: "#/components/schemas/Seconds" }
-        refused: { type: boolean, description: Whether it could not be carried out. }
+        refused: { type: boolean, description: Whether the command was rejected. }
         outcome:
           type: array
           items:
@@ -2640,15 +2667,15 @@ components:
             properties:
               entry: { type: string }
               command: { type: string }
-              nodes: { type: string, description: "The nodes that were chosen, with commas." }
-              reason: { type: string, description: Why it was refused. }
-              answer: { type: string, description: What the tool said. }
+              nodes: { type: string, description: "Selected nodes, separated by commas." }
+              reason: { type: string, description: Reason for the rejection. }
+              answer: { type: string, description: Output of the command. }
     Question:
       type: object
       required: [query]
       properties:
         query: { type: string }
-        values: { type: array, items: { type: string }, description: One for each question mark. }
+        values: { type: array, items: { type: string }, description: "One value per `?` placeholder." }
     Rows:
       type: object
       required: [columns, rows, cut, hints]
@@ -2662,9 +2689,9 @@ components:
               name: { type: string }
               type: { type: string }
         rows: { type: array, items: { type: array } }
-        vertical: { type: boolean, description: "Whether the question ended in `\\G`." }
-        cut: { type: boolean, description: Whether there were more rows. }
-        hints: { type: array, items: { type: string }, description: Why nothing was found. }
+        vertical: { type: boolean, description: Whether the query ended with `\G`. }
+        cut: { type: boolean, description: Whether the result was truncated. }
+        hints: { type: array, items: { type: string }, description: Explanations of an empty or incomplete result. }
     Alert:
       type: object
       required: [alertname, labels, state, activeAt, firedAt, resolvedAt, value, annotations]
@@ -2688,7 +2715,7 @@ components:
         alerts: { type: array, items: { type: string } }
     Acknowledged:
       type: object
-      description: Who has which alert, by its fingerprint.
+      description: Acknowledgments by alert fingerprint.
       additionalProperties:
         type: object
         required: [at, by]
@@ -2699,7 +2726,7 @@ components:
       type: object
       required: [name, value]
       properties:
-        name: { type: string, description: A label. }
+        name: { type: string, description: Label name. }
         value: { type: string }
         isRegex: { type: boolean, default: false }
         isEqual: { type: boolean, default: true }
@@ -2707,15 +2734,15 @@ components:
       type: object
       required: [coordinator, what, begun, quorum, copies]
       properties:
-        coordinator: { type: string, description: "Who sent the copies: a store node, or who leads." }
-        what: { type: string, description: "A key, or an entry of the log.", examples: [entry 1204] }
+        coordinator: { type: string, description: The store node or leader that replicated the write. }
+        what: { type: string, description: A key or a log entry., examples: [entry 1204] }
         begun: { $ref: "#/components/schemas/Seconds" }
         quorum:
           type: [number, "null"]
-          description: When the coordinator knew that enough had it; null where it gave up.
+          description: Time at which the coordinator reached a quorum; null if it did not.
         copies:
           type: array
-          description: Those that arrived.
+          description: Delivered replication messages.
           items:
             type: object
             required: [to, sent, arrived, heard]
@@ -2729,8 +2756,8 @@ components:
       required: [matchers]
       properties:
         matchers: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Matcher" } }
-        delay: { type: string, default: 0s, description: "Until it begins, in virtual time." }
-        duration: { type: string, default: 1h, description: "From then on, in virtual time." }
+        delay: { type: string, default: 0s, description: Virtual time until the silence starts. }
+        duration: { type: string, default: 1h, description: Duration of the silence in virtual time. }
         createdBy: { type: string }
         comment: { type: string }
     Silence:
@@ -2752,29 +2779,29 @@ components:
         region: { type: string }
         status: { enum: [running, paused, booting, down, off] }
         version: { type: string }
-        clockOffsetSeconds: { type: number, description: How far its clock is ahead. }
-        queueSeconds: { type: number, description: How long requests wait for its processor. }
-        cordoned: { type: boolean, description: Whether balancers pass it by. }
-        quarantined: { type: boolean, description: Whether its peers have shut it out. }
-        misses: { type: array, items: { type: string }, description: Peers that it believes gone. }
+        clockOffsetSeconds: { type: number, description: Clock offset; positive if the clock is ahead. }
+        queueSeconds: { type: number, description: Time that requests wait for the CPU. }
+        cordoned: { type: boolean, description: Whether the node is excluded from load balancing. }
+        quarantined: { type: boolean, description: Whether the node's peers have quarantined it. }
+        misses: { type: array, items: { type: string }, description: Peers that this node considers down. }
         consensus:
           type: object
-          description: Of members of a Raft group that run.
+          description: Raft state; present for running Raft members.
           required: [role, term, commitIndex, leader]
           properties:
             role: { enum: [follower, pre-candidate, candidate, leader] }
             term: { type: integer }
             commitIndex: { type: integer }
-            leader: { type: [string, "null"], description: Whom it follows. }
+            leader: { type: [string, "null"], description: The leader known to this member. }
     Timeline:
       type: object
       required: [virtualSeconds, binSeconds, lines, campaigns, phases, landmarks, acts, said]
       properties:
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
-        binSeconds: { type: number, description: "How long the stretches are in which lines are counted." }
+        binSeconds: { type: number, description: Width of each time bucket. }
         lines:
           type: object
-          description: "How many lines of each level were logged in each stretch, from the start."
+          description: Log lines per level and bucket, from the start of the run.
           required: [debug, info, warn, error]
           properties:
             debug: { $ref: "#/components/schemas/Counts" }
@@ -2782,11 +2809,11 @@ components:
             warn: { $ref: "#/components/schemas/Counts" }
             error: { $ref: "#/components/schemas/Counts" }
         campaigns:
-          description: How often somebody stood for election in each stretch.
+          description: Election campaigns per bucket.
           $ref: "#/components/schemas/Counts"
         phases:
           type: array
-          description: "When machines led, by their own belief, or did not run."
+          description: Periods in which a node considered itself leader or was not running.
           items:
             type: object
             required: [node, state, from, to]
@@ -2797,18 +2824,18 @@ components:
               to: { $ref: "#/components/schemas/Moment" }
         landmarks:
           type: array
-          description: "Lines that people look for: elections that were won, and what operators did."
+          description: "Key log lines: won elections and operator actions."
           items:
             type: object
             required: [at, node, kind, message]
             properties:
               at: { $ref: "#/components/schemas/Seconds" }
-              node: { type: string, description: "`operator` for the tools of operators." }
+              node: { type: string, description: "Node name, or `operator` for operator tools." }
               kind: { type: string, examples: [role-changed, operator-act] }
               message: { type: string }
         acts:
           type: array
-          description: What people on call did.
+          description: Operator actions.
           items:
             type: object
             required: [at, command]
@@ -2817,14 +2844,14 @@ components:
               command: { type: string }
         said:
           type: array
-          description: Claims of people on call.
+          description: Diagnoses and hint requests.
           items:
             type: object
             required: [at, who, claim]
             properties:
               at: { $ref: "#/components/schemas/Seconds" }
               who: { type: string }
-              claim: { type: [string, "null"], description: Null for whoever asked for a hint. }
+              claim: { type: [string, "null"], description: Null for a hint request. }
     Counts: { type: array, items: { type: integer } }
     Dashboard:
       type: object
@@ -2832,7 +2859,7 @@ components:
       properties:
         name: { type: string }
         title: { type: string }
-        atMillis: { type: integer, description: "The date in the sandbox, since the epoch." }
+        atMillis: { type: integer, description: Sandbox time in milliseconds since the Unix epoch. }
         severity: { $ref: "#/components/schemas/Severity" }
         panels:
           type: array
@@ -2859,19 +2886,19 @@ components:
                         type: object
                         required: [value, unit, severity, query]
                         properties:
-                          value: { type: [number, "null"], description: Null for what is not known. }
+                          value: { type: [number, "null"], description: Null if there is no data. }
                           unit: { type: string }
                           severity: { $ref: "#/components/schemas/Severity" }
                           query: { type: string }
                           limits:
                             type: object
-                            description: From where on it is bad. Missing where nothing is.
+                            description: Severity thresholds; omitted if the value has none.
                             required: [side, warn]
                             properties:
                               side: { enum: [above, below, away-from-zero] }
                               warn: { type: number }
-                              alert: { type: number, description: Missing where it can wait. }
-                              page: { type: number, description: Missing where nobody is woken. }
+                              alert: { type: number, description: Omitted if there is no alert threshold. }
+                              page: { type: number, description: Omitted if there is no paging threshold. }
     MaturityItem:
       enum:
         - clock-dashboard
@@ -2903,7 +2930,7 @@ components:
         interest: { $ref: "#/components/schemas/Estimate" }
     Account:
       type: object
-      description: Of a day, but for the debt and its end.
+      description: Values are per day, except `totalDebt` and `bankruptcy`.
       required: [conflicts, manualFixes, lostUpdates, lostWrites, dailyCost, totalDebt, bankruptcy]
       properties:
         conflicts: { $ref: "#/components/schemas/Estimate" }
@@ -2914,7 +2941,7 @@ components:
         totalDebt: { $ref: "#/components/schemas/Estimate" }
         bankruptcy:
           type: object
-          description: Null where the budget lasts for more than a hundred years.
+          description: Date on which the budget is exhausted; null if it lasts more than 100 years.
           required: [mean, low, high]
           properties:
             mean: { type: [string, "null"], format: date }
@@ -2922,7 +2949,7 @@ components:
             high: { type: [string, "null"], format: date }
     Estimate:
       type: object
-      description: A mean over seeds, with its 95 % confidence interval.
+      description: Mean across seeds, with its 95% confidence interval.
       required: [mean, low, high]
       properties:
         mean: { type: number }
@@ -2930,7 +2957,7 @@ components:
         high: { type: number }
     Report:
       type: object
-      description: What `skew run --format json` prints, with a timeline.
+      description: The result in the format of `skew run --format json`, with a timeline.
       required: [scenario, seed, verdict, traceHash, virtualSeconds, events, expectations, violations, criteria, measures, alerts]
       properties:
         scenario: { type: string }
@@ -2939,7 +2966,7 @@ components:
         verdict: { enum: [passed, failed] }
         traceHash: { type: string }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
-        wallSeconds: { type: number, description: How long one waited for it. }
+        wallSeconds: { type: number, description: Wall-clock duration of the run. }
         events: { type: integer }
         queueEvents: { type: integer }
         expectations:
@@ -2963,12 +2990,12 @@ components:
               detail: { type: string }
         criteria:
           type: object
-          description: "The success criteria of a chaos experiment, each with its figures."
+          description: Success criteria of the chaos experiment, each with its measurements.
           additionalProperties:
             type: object
             required: [met, detail]
             properties:
-              met: { type: [boolean, "null"], description: Null where nothing could be judged. }
+              met: { type: [boolean, "null"], description: Null if the criterion could not be evaluated. }
               detail: { type: string }
             additionalProperties: true
         measures: { type: object, additionalProperties: { type: [number, "null"] } }

@@ -132,7 +132,7 @@ final class ServeCommand implements Callable<Integer> {
    * The launcher passes the built-in scenarios as a system property, which would otherwise override
    * both the configuration file and the environment.
    */
-  private static Config preferUserScenarios(Config file, Config loaded) {
+  static Config preferUserScenarios(Config file, Config loaded) {
     return file.withFallback(ConfigFactory.parseString("skew.scenarios = ${?SKEW_SCENARIOS}"))
         .withFallback(loaded)
         .resolve()

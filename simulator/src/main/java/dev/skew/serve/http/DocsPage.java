@@ -44,7 +44,7 @@ final class DocsPage {
         .append(style("docs.css"))
         .append("</style>\n<nav>");
     for (JsonNode tag : api.document().path("tags")) {
-      add("<h2><a href=\"#%s\">", tag, "name").add("%s</a></h2>", tag, "name");
+      add("<h2><a href=\"#%s\">", tag, "name").add("%s</a></h2>", tag, labelField(tag));
       for (Operation each : operations(tag)) {
         add("<a href=\"#%s\">", each.own(), "operationId").add("%s</a>", each.own(), "summary");
       }
@@ -53,11 +53,16 @@ final class DocsPage {
     page.append("<p>OpenAPI document: <a href=\"openapi.json\">openapi.json</a>.</p>\n");
     tokens();
     for (JsonNode tag : api.document().path("tags")) {
-      add("<section><h2 id=\"%s\">", tag, "name").add("%s</h2>", tag, "name").text(tag);
+      add("<section><h2 id=\"%s\">", tag, "name").add("%s</h2>", tag, labelField(tag)).text(tag);
       operations(tag).forEach(this::operation);
       page.append("</section>\n");
     }
     return page.append("</main></html>\n").toString();
+  }
+
+  /** Generated clients derive class names from a tag's name, so its label is separate. */
+  private static String labelField(JsonNode tag) {
+    return tag.has("x-displayName") ? "x-displayName" : "name";
   }
 
   private void tokens() {

@@ -16,22 +16,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * docs/http.md, the tutorial and the README type what works, and every setting is explained; run
- * with {@code -Dupdate=true} to write the table of settings anew.
+ * The requests in the HTTP guide, docs/http.md and the tutorial work, and every setting is
+ * explained; run with {@code -Dupdate=true} to regenerate the table of settings.
  */
 class HttpGuideTest {
 
-  private static final Path GUIDE = Path.of("../docs/http.md");
+  private static final Path REFERENCE = Path.of("../docs/http.md");
   private static final Path TUTORIAL = Path.of("../docs/tutorial.md");
-
-  /** The README repeats requests of the guide. */
-  private static final List<Path> DOCUMENTS =
-      Soak.ENABLED ? List.of(GUIDE, TUTORIAL, Path.of("../README.md")) : List.of(GUIDE, TUTORIAL);
-
+  private static final Path GUIDE = Path.of("../docs/guides/http-control.md");
   private static final Path SETTINGS = Path.of("src/main/resources/reference.conf");
   private static final String TABLE =
-      "| setting | default | environment | |\n| --- | --- | --- | --- |\n";
+      "| Setting | Default | Environment variable | Description |\n| --- | --- | --- | --- |\n";
   private static final Pattern SHELL = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
+
+  private static final Pattern OUTPUT = Pattern.compile("```text\\n(.*?)```", Pattern.DOTALL);
 
   /** Refusals are failures, and where a tool is missing it is not asked. */
   private static final String HEAD =
@@ -44,49 +42,66 @@ class HttpGuideTest {
   @Test
   void everyBlockWorksInItsOrder(@TempDir Path folder) throws IOException, InterruptedException {
     try (RunningServer server = new RunningServer(folder.resolve("data"), "")) {
-      for (Path document : DOCUMENTS) {
-        String script = script(Files.readString(document));
-        assertThat(script).contains("curl ");
-        Process shell =
-            new ProcessBuilder(
-                    "bash",
-                    "-c",
-                    HEAD + script.replace("localhost:8321", server.uri("/").getAuthority()))
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output").toFile())
-                .start();
+      run(REFERENCE, server, folder);
+      run(TUTORIAL, server, folder);
+      String output = run(GUIDE, server, folder);
 
-        int exitCode = shell.waitFor();
-        String output = Files.readString(folder.resolve("output"));
-        assertThat(exitCode).as(output).isZero();
-        // A pipeline hides the exit code of curl. Error 22 is an HTTP status of 400 or above.
-        assertThat(output).doesNotContain("curl: (22)");
-      }
+      // The skew commands, such as replay, are not part of the script.
+      List<String> samples =
+          OUTPUT
+              .matcher(Files.readString(GUIDE))
+              .results()
+              .map(block -> block.group(1))
+              .filter(sample -> !sample.startsWith("replay "))
+              .toList();
+      assertThat(samples).isNotEmpty();
+      assertThat(output).containsSubsequence(samples);
     }
   }
 
-  /** What starts a server or sits down at it is left out: one is there already. */
+  private static String run(Path document, RunningServer server, Path folder)
+      throws IOException, InterruptedException {
+    String script = script(Files.readString(document));
+    assertThat(script).contains("curl ");
+    Process shell =
+        new ProcessBuilder(
+                "bash",
+                "-c",
+                HEAD + script.replace("localhost:8321", server.uri("/").getAuthority()))
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("output").toFile())
+            .start();
+
+    int exitCode = shell.waitFor();
+    String output = Files.readString(folder.resolve("output"));
+    assertThat(exitCode).as(output).isZero();
+    // A pipeline hides the exit code of curl. Error 22 is an HTTP status of 400 or above.
+    assertThat(output).doesNotContain("curl: (22)");
+    return output;
+  }
+
+  /** Omits the skew commands and the handling of the server process: one is running already. */
   private static String script(String document) {
     return SHELL
         .matcher(document)
         .results()
         .map(block -> block.group(1))
         .flatMap(String::lines)
-        .filter(line -> !line.contains("./skew ") && !line.startsWith("mvn "))
+        .filter(line -> !line.contains("skew ") && !line.contains("SERVER_PID"))
         .collect(Collectors.joining("\n"));
   }
 
   @Test
   void everySettingIsInTheTable() throws IOException {
-    String guide = Files.readString(GUIDE);
+    String guide = Files.readString(REFERENCE);
     int begin = guide.contains(TABLE) ? guide.indexOf(TABLE) : guide.length();
     String written = guide.substring(0, begin) + TABLE + rows();
     if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, written);
+      Files.writeString(REFERENCE, written);
     }
 
-    assertThat(Files.readString(GUIDE)).isEqualTo(written);
+    assertThat(Files.readString(REFERENCE)).isEqualTo(written);
   }
 
   /** A row for each key, with the comment above it; the pools of threads are a row each. */

@@ -47,6 +47,27 @@ class ServerTest {
   }
 
   @Test
+  void scenariosAreFoundByAnUnambiguousLastPart() {
+    JsonNode made = server.post("/api/sandboxes", "{\"scenario\": \"loss-none\", \"speed\": 0}");
+    server.ask("DELETE", "/api/sandboxes/" + made.get("id").asText(), "", "");
+
+    assertThat(made.get("scenario").asText()).isEqualTo("calibration/loss-none");
+    assertThat(server.ask("GET", "/api/trends/standup?scenario=loss-none", "", "").statusCode())
+        .isEqualTo(200);
+    assertThat(server.get("/api/scenarios/fsync-skipped").get("detail").asText())
+        .endsWith("use safe/fsync-skipped or unsafe/fsync-skipped");
+    assertThat(server.get("/api/scenarios/github-2019").get("detail").asText())
+        .endsWith("did you mean github-2018?");
+  }
+
+  @Test
+  void aFullScenarioNameWinsOverALastPart() throws IOException {
+    assertThat(server.ask("GET", "/api/scenarios/multiple-leaders", "", "").body())
+        .isEqualTo(Files.readString(Path.of("../scenarios/multiple-leaders.yaml")))
+        .isNotEqualTo(Files.readString(Path.of("../scenarios/drills/multiple-leaders.yaml")));
+  }
+
+  @Test
   void aCommandIsDoneOnceUnderItsId() {
     String command = "{\"command\": \"chaos network heal\", \"id\": \"once\"}";
 
