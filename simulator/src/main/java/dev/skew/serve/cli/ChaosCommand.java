@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Inject or clear a fault in a sandbox on a server.",
       "",
-      "The syntax is the same as in a scenario's timeline, for example: skew chaos network" + " partition --nodes 40%%. See docs/faults.md for all faults."
+      "The syntax is the same as in a scenario's timeline, for example: skew chaos network"
+          + " partition --nodes 40%%. See docs/faults.md for all faults."
     })
 final class ChaosCommand implements Callable<Integer> {
 

@@ -62,7 +62,8 @@ final class DashboardCommand implements Callable<Integer> {
     List<String> names = names();
     if (earlier.areNamed() && !Trend.DASHBOARDS.containsAll(names)) {
       throw new BadInputException(
-          "--before supports only %s, got %s".formatted(String.join(" and ", Trend.DASHBOARDS), name));
+          "--before supports only %s, got %s"
+              .formatted(String.join(" and ", Trend.DASHBOARDS), name));
     }
     InputRun input = run.open(services, console);
     RunRequest request = input.request();

@@ -19,7 +19,10 @@ import picocli.CommandLine.Parameters;
     description = {
       "Run PromQL conformance test scripts against Skew's query engine.",
       "",
-      "Scripts use the Prometheus promqltest format. Each instant query is also checked at five" + " other times with its selectors pinned by @, and in the middle of a range query." + " Native histograms and experimental functions are skipped and counted; annotations" + " (expect warn, expect info) are not compared."
+      "Scripts use the Prometheus promqltest format. Each instant query is also checked at five"
+          + " other times with its selectors pinned by @, and in the middle of a range query."
+          + " Native histograms and experimental functions are skipped and counted; annotations"
+          + " (expect warn, expect info) are not compared."
     })
 final class PromqlTestCommand implements Callable<Integer> {
 
@@ -33,8 +36,7 @@ final class PromqlTestCommand implements Callable<Integer> {
       paramLabel = "2|3",
       converter = ModeConverter.class,
       defaultValue = "3",
-      description =
-          "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
+      description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
   PromqlTestCommand(Console console) {

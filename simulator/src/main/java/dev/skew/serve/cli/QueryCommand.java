@@ -26,7 +26,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Evaluate PromQL against a run, a sandbox or an OpenMetrics file.",
       "",
-      "Runs an instant query at --time or, with --step, a range query from --start to --end." + " Times are RFC 3339 or Unix timestamps. JSON output has one line per expression, in" + " the format of the data field of the Prometheus HTTP API."
+      "Runs an instant query at --time or, with --step, a range query from --start to --end."
+          + " Times are RFC 3339 or Unix timestamps. JSON output has one line per expression, in"
+          + " the format of the data field of the Prometheus HTTP API."
     })
 final class QueryCommand implements Callable<Integer> {
 
@@ -81,8 +83,7 @@ final class QueryCommand implements Callable<Integer> {
       paramLabel = "2|3",
       defaultValue = "3",
       converter = ModeConverter.class,
-      description =
-          "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
+      description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -131,7 +132,8 @@ final class QueryCommand implements Callable<Integer> {
   /** By the sandbox's own clock, as it is with every other source. */
   private Integer askServer(List<String> asked) throws BadInputException {
     if (run.isNamed() || openMetrics != null) {
-      throw new BadInputException("--server cannot be combined with --scenario, --recording or --openmetrics");
+      throw new BadInputException(
+          "--server cannot be combined with --scenario, --recording or --openmetrics");
     }
     RemoteSandbox sandbox = remote.open(System.getenv(), console);
     QueryAnswers answers = answers();
@@ -182,7 +184,8 @@ final class QueryCommand implements Callable<Integer> {
       throw new BadInputException("--start and --end require --step");
     }
     if (step != null && time != null) {
-      throw new BadInputException("--time (instant query) cannot be combined with --step (range query)");
+      throw new BadInputException(
+          "--time (instant query) cannot be combined with --step (range query)");
     }
   }
 
@@ -205,7 +208,8 @@ final class QueryCommand implements Callable<Integer> {
           "no data source; specify --scenario, --recording, --openmetrics or --server");
     }
     if (openMetrics != null && run.isNamed()) {
-      throw new BadInputException("--openmetrics cannot be combined with --scenario or --recording");
+      throw new BadInputException(
+          "--openmetrics cannot be combined with --scenario or --recording");
     }
     return openMetrics == null ? this::scraped : new OpenMetricsFile(openMetrics);
   }

@@ -20,7 +20,9 @@ record QueryStep(long millis) {
                 : Quantities.duration(text).toMillis());
       } catch (ArithmeticException | IllegalArgumentException e) {
         throw new TypeConversionException(
-            "'" + text + "' is not a valid step; expected a duration such as 15s or a number of seconds");
+            "'"
+                + text
+                + "' is not a valid step; expected a duration such as 15s or a number of seconds");
       }
     }
   }

@@ -24,7 +24,8 @@ record QueryTime(long millis) {
         throw new TypeConversionException(
             "'"
                 + text
-                + "' is not a valid time; expected RFC 3339 (2026-11-02T00:00:15Z) or a Unix" + " timestamp");
+                + "' is not a valid time; expected RFC 3339 (2026-11-02T00:00:15Z) or a Unix"
+                + " timestamp");
       }
     }
   }

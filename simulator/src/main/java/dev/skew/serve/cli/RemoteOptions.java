@@ -14,8 +14,7 @@ final class RemoteOptions {
   @Option(
       names = "--server",
       paramLabel = "URL",
-      description =
-          "URL of a Skew server (default: SKEW_SERVER, or " + USUAL_SERVER + ").")
+      description = "URL of a Skew server (default: SKEW_SERVER, or " + USUAL_SERVER + ").")
   private @Nullable URI server;
 
   @Option(
@@ -24,7 +23,10 @@ final class RemoteOptions {
       description = "Sandbox ID (default: SKEW_SANDBOX, or the server's only sandbox).")
   private @Nullable String sandbox;
 
-  @Option(names = "--token", paramLabel = "TOKEN", description = "Server or sandbox token (default: SKEW_TOKEN).")
+  @Option(
+      names = "--token",
+      paramLabel = "TOKEN",
+      description = "Server or sandbox token (default: SKEW_TOKEN).")
   private @Nullable String token;
 
   private boolean diverged;
@@ -49,7 +51,8 @@ final class RemoteOptions {
       address = URI.create(environment.getOrDefault("SKEW_SERVER", USUAL_SERVER));
     }
     if (address.getHost() == null) {
-      throw new BadInputException("--server must be a URL such as " + USUAL_SERVER + ", got " + address);
+      throw new BadInputException(
+          "--server must be a URL such as " + USUAL_SERVER + ", got " + address);
     }
     String shown = token == null ? environment.getOrDefault("SKEW_TOKEN", "") : token;
     return new RemoteSandbox(address, shown, "", text -> warnOnce(text, console));
@@ -72,7 +75,8 @@ final class RemoteOptions {
     if (all.size() != 1) {
       throw new BadInputException(
           all.isEmpty()
-              ? "the server has no sandboxes; create one in the web UI or with POST" + " /api/sandboxes"
+              ? "the server has no sandboxes; create one in the web UI or with POST"
+                  + " /api/sandboxes"
               : "the server has %d sandboxes; select one, for example --sandbox %s"
                   .formatted(all.size(), all.get(all.size() - 1).path("id").asText()));
     }

@@ -84,7 +84,8 @@ record RemoteSandbox(URI server, String token, String base, Consumer<String> onD
       }
       return response.body();
     } catch (IOException e) {
-      throw new BadInputException("cannot connect to " + server + "; start a server with skew serve");
+      throw new BadInputException(
+          "cannot connect to " + server + "; start a server with skew serve");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BadInputException("interrupted");

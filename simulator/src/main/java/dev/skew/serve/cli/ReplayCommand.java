@@ -1,6 +1,5 @@
 package dev.skew.serve.cli;
 
-import dev.skew.serve.result.DivergenceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Recording;
@@ -8,6 +7,7 @@ import dev.skew.rehearse.simulation.ReplayComparison;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.result.DivergenceText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.RunJson;
 import dev.skew.serve.result.Words;
@@ -28,14 +28,18 @@ import picocli.CommandLine.Parameters;
     description = {
       "Replay a recording and verify that it reproduces the run.",
       "",
-      "Compares the trace hash at every virtual second. A truncated recording is replayed up to" + " its last intact checkpoint. Exits with 0 if all checkpoints match, and 1 if the" + " replay diverges."
+      "Compares the trace hash at every virtual second. A truncated recording is replayed up to"
+          + " its last intact checkpoint. Exits with 0 if all checkpoints match, and 1 if the"
+          + " replay diverges."
     })
 final class ReplayCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "RECORDING", description = "Recording written by skew run --record or downloaded from a server.")
+  @Parameters(
+      paramLabel = "RECORDING",
+      description = "Recording written by skew run --record or downloaded from a server.")
   private Path file = Path.of("");
 
   @Mixin private TextOrJson format = new TextOrJson();

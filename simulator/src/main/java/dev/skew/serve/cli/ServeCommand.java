@@ -22,23 +22,32 @@ import picocli.CommandLine.Option;
     description = {
       "Start the server for the web UI and the HTTP API.",
       "",
-      "Settings are read from flags, then from --config, then from environment variables such as" + " SKEW_PORT; the first one wins. The API reference is served at /docs."
+      "Settings are read from flags, then from --config, then from environment variables such as"
+          + " SKEW_PORT; the first one wins. The API reference is served at /docs."
     })
 final class ServeCommand implements Callable<Integer> {
 
   private final Services services;
   private final Console console;
 
-  @Option(names = "--host", paramLabel = "HOST", description = "Address to listen on (default: 127.0.0.1).")
+  @Option(
+      names = "--host",
+      paramLabel = "HOST",
+      description = "Address to listen on (default: 127.0.0.1).")
   private @Nullable String host;
 
-  @Option(names = "--port", paramLabel = "PORT", description = "Port to listen on; 0 picks a free port (default: 8321).")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Port to listen on; 0 picks a free port (default: 8321).")
   private @Nullable Integer port;
 
   @Option(
-      names = "--token", paramLabel = "TOKEN",
+      names = "--token",
+      paramLabel = "TOKEN",
       description =
-          "Bearer token with full access; required for a non-loopback address. Prefer" + " SKEW_TOKEN, which is not visible in the process list.")
+          "Bearer token with full access; required for a non-loopback address. Prefer"
+              + " SKEW_TOKEN, which is not visible in the process list.")
   private @Nullable String token;
 
   @Option(
@@ -64,7 +73,10 @@ final class ServeCommand implements Callable<Integer> {
       description = "Form a cluster with all servers that use the same PostgreSQL journal.")
   private boolean isInCluster;
 
-  @Option(names = "--config", paramLabel = "FILE", description = "Configuration file in HOCON format.")
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Configuration file in HOCON format.")
   private @Nullable Path file;
 
   ServeCommand(Services services, Console console) {

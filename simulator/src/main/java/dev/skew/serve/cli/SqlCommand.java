@@ -28,7 +28,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Query the logs and operational tables of a run with SQL.",
       "",
-      "Runs the scenario or recording to its end, or to --at; now() returns that time. SHOW" + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS" + " works as in MySQL."
+      "Runs the scenario or recording to its end, or to --at; now() returns that time. SHOW"
+          + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS"
+          + " works as in MySQL."
     })
 final class SqlCommand implements Callable<Integer> {
 
@@ -100,7 +102,8 @@ final class SqlCommand implements Callable<Integer> {
   private Integer askServer(String question) throws BadInputException {
     if (run.isNamed() || export != null) {
       throw new BadInputException(
-          (run.isNamed() ? "--scenario or --recording" : "--export") + " cannot be combined with --server");
+          (run.isNamed() ? "--scenario or --recording" : "--export")
+              + " cannot be combined with --server");
     }
     run.requireNoModel();
     JsonNode answer =

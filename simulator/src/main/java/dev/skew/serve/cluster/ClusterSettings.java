@@ -36,7 +36,8 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
     if (config.getString("skew.journal.kind").equals("file")) {
       throw new ConfigException.BadValue(
           "skew.journal.kind",
-          "a cluster requires a shared journal; set kind to postgresql, with url, user and" + " password");
+          "a cluster requires a shared journal; set kind to postgresql, with url, user and"
+              + " password");
     }
     String host = config.getString(SECTION + ".host");
     return Optional.of(
@@ -59,12 +60,15 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
     int port = config.getInt("skew.http.port");
     if (port == 0) {
       throw new ConfigException.BadValue(
-          "skew.http.port", "a cluster member cannot use port 0; set a fixed port or skew.cluster.url");
+          "skew.http.port",
+          "a cluster member cannot use port 0; set a fixed port or skew.cluster.url");
     }
     if (isLoopback(config.getString("skew.http.interface")) && !isLoopback(host)) {
       throw new ConfigException.BadValue(
           "skew.http.interface",
-          "other cluster members cannot forward requests to a loopback address; set it to " + host + " and set a token");
+          "other cluster members cannot forward requests to a loopback address; set it to "
+              + host
+              + " and set a token");
     }
     return "http://" + host + ":" + port;
   }
@@ -77,7 +81,8 @@ public record ClusterSettings(String host, int port, String url, long frameBytes
   public static Optional<String> explain(CoordinatedShutdown.Reason reason) {
     if (reason.equals(CoordinatedShutdown.clusterJoinUnsuccessfulReason())) {
       return Optional.of(
-          "cannot join the cluster: the other servers that use this journal did not respond;" + " check that all servers can reach each other's skew.cluster.host and port");
+          "cannot join the cluster: the other servers that use this journal did not respond;"
+              + " check that all servers can reach each other's skew.cluster.host and port");
     }
     return reason.equals(CoordinatedShutdown.clusterDowningReason())
         ? Optional.of("shut down after a partition from the cluster majority; restart this server")

@@ -104,7 +104,8 @@ final class DebtEndpoints {
     String given = order.decision();
     if (given == null) {
       throw new Problem(
-          StatusCodes.BAD_REQUEST, "decision is required: a name or the contents of a decision file");
+          StatusCodes.BAD_REQUEST,
+          "decision is required: a name or the contents of a decision file");
     }
     boolean isName = given.indexOf('\n') < 0;
     String file = isName ? given : "decision";

@@ -67,7 +67,9 @@ final class DocsPage {
 
   private void tokens() {
     page.append(
-        "<h2 id=\"tokens\">Tokens</h2><p>Send a token in the header <code>Authorization: Bearer" + " TOKEN</code>. The examples read the token from <code>$TOKEN</code> and the" + " server URL from <code>$BASE</code>.</p><dl>");
+        "<h2 id=\"tokens\">Tokens</h2><p>Send a token in the header <code>Authorization: Bearer"
+            + " TOKEN</code>. The examples read the token from <code>$TOKEN</code> and the"
+            + " server URL from <code>$BASE</code>.</p><dl>");
     for (Map.Entry<String, JsonNode> each :
         api.document().at("/components/securitySchemes").properties()) {
       page.append("<dt>").append(role(each.getKey())).append("<dd>");

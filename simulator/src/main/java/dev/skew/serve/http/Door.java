@@ -213,7 +213,8 @@ final class Door {
             description -> {
               Role role = isOfServer ? Role.TRAINER : roleOf(token, description);
               if (endpoint.access() == Access.TRAINER && role != Role.TRAINER) {
-                throw new Problem(StatusCodes.FORBIDDEN, "this request requires the sandbox's trainer token");
+                throw new Problem(
+                    StatusCodes.FORBIDDEN, "this request requires the sandbox's trainer token");
               }
               return endpoint
                   .handler()
@@ -269,7 +270,9 @@ final class Door {
   private static Problem unknownToken(@Nullable String token) {
     return new Problem(
         StatusCodes.UNAUTHORIZED,
-        token == null ? "missing token; send the header Authorization: Bearer TOKEN" : "invalid token");
+        token == null
+            ? "missing token; send the header Authorization: Bearer TOKEN"
+            : "invalid token");
   }
 
   private static Throwable causeOf(Throwable failure) {
@@ -323,13 +326,13 @@ final class Door {
     }
     if (cause instanceof IllegalUriException bad) {
       return new Problem(
-          StatusCodes.BAD_REQUEST,
-          "invalid URL or form data: " + bad.info().summary());
+          StatusCodes.BAD_REQUEST, "invalid URL or form data: " + bad.info().summary());
     }
     if (cause instanceof TimeoutException) {
       return new Problem(
           StatusCodes.SERVICE_UNAVAILABLE,
-          "the request timed out and its outcome is unknown; retry, using the same id for a" + " command");
+          "the request timed out and its outcome is unknown; retry, using the same id for a"
+              + " command");
     }
     return null;
   }

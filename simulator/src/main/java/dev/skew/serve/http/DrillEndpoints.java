@@ -120,7 +120,8 @@ final class DrillEndpoints {
               if (words == null) {
                 throw new Problem(
                     StatusCodes.BAD_REQUEST,
-                    "claim is required: a fault type and location, such as partition" + " etcd-3,etcd-4");
+                    "claim is required: a fault type and location, such as partition"
+                        + " etcd-3,etcd-4");
               }
               return claim(call, named(order.who()), words);
             })
@@ -152,8 +153,7 @@ final class DrillEndpoints {
 
     void requireOver() {
       if (!isOver) {
-        throw new Problem(
-            StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
+        throw new Problem(StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
       }
     }
   }

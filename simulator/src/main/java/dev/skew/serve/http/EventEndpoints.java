@@ -97,7 +97,8 @@ final class EventEndpoints {
     if (streams.incrementAndGet() > mostStreams) {
       streams.decrementAndGet();
       throw new Problem(
-              StatusCodes.TOO_MANY_REQUESTS, "too many event streams; close one or raise skew.limits.streams")
+              StatusCodes.TOO_MANY_REQUESTS,
+              "too many event streams; close one or raise skew.limits.streams")
           .with("limit", mostStreams);
     }
     Source<ByteString, NotUsed> bytes =

@@ -173,8 +173,7 @@ final class ForkEndpoints {
       RunComparison comparison = compare(call.id(), fork, base.rules());
       return founder.found(other, pace, past, json -> comparison(json, comparison));
     } catch (ForkException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid fork")
-          .with("problems", e.problems());
+      throw new Problem(StatusCodes.BAD_REQUEST, "invalid fork").with("problems", e.problems());
     }
   }
 

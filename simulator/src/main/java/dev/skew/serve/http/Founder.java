@@ -74,7 +74,8 @@ final class Founder {
     if (nodes > limits.nodes()) {
       throw new Problem(
               StatusCodes.BAD_REQUEST,
-              "the scenario has %d nodes, but skew.limits.nodes is %d".formatted(nodes, limits.nodes()))
+              "the scenario has %d nodes, but skew.limits.nodes is %d"
+                  .formatted(nodes, limits.nodes()))
           .with("limit", limits.nodes());
     }
     Optional<String> refusal = budget.refusal(scenario);

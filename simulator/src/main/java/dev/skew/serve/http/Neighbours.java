@@ -68,7 +68,8 @@ final class Neighbours {
   CompletionStage<HttpResponse> passOn(HttpRequest request, String server) {
     if (request.getHeader(PASSED_ON).isPresent()) {
       throw new Problem(
-          StatusCodes.MISDIRECTED_REQUEST, "the sandbox runs on " + server + "; send the request there");
+          StatusCodes.MISDIRECTED_REQUEST,
+          "the sandbox runs on " + server + "; send the request there");
     }
     Uri to = Uri.create(server);
     Uri uri = request.getUri().scheme(to.getScheme()).host(to.host()).port(to.getPort());
@@ -94,7 +95,8 @@ final class Neighbours {
             failure -> {
               throw new Problem(
                   StatusCodes.SERVICE_UNAVAILABLE,
-                  "the server that runs the sandbox did not respond and the outcome is unknown;" + " retry, using the same id for a command");
+                  "the server that runs the sandbox did not respond and the outcome is unknown;"
+                      + " retry, using the same id for a command");
             })
         .thenApply(this::unlessMoved);
   }

@@ -181,7 +181,7 @@ final class ObservationEndpoints {
   }
 
   private static String named(@Nullable String by) {
-    return by == null || by.isBlank() ? "somebody" : by;
+    return by == null || by.isBlank() ? "anonymous" : by;
   }
 
   private CompletionStage<HttpResponse> silences(Call call) {
@@ -255,14 +255,16 @@ final class ObservationEndpoints {
                   || order.matchers().isEmpty()
                   || order.matchers().contains(null)) {
                 throw new Problem(
-                    StatusCodes.BAD_REQUEST, "matchers is required: a non-empty list without null entries");
+                    StatusCodes.BAD_REQUEST,
+                    "matchers is required: a non-empty list without null entries");
               }
               List<Matcher> matchers =
                   order.matchers().stream().map(MatcherOrder::matcher).toList();
               if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
                 throw new Problem(
                     StatusCodes.BAD_REQUEST,
-                    "at least one matcher must not match the empty string; to silence all" + " alerts, use alertname=~\".+\"");
+                    "at least one matcher must not match the empty string; to silence all"
+                        + " alerts, use alertname=~\".+\"");
               }
               long delay = nanos("delay", order.delay(), "0s");
               long lasting = nanos("duration", order.duration(), "1h");

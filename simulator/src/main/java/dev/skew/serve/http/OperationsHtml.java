@@ -50,7 +50,7 @@ final class OperationsHtml {
         .append("</style>\n<body class=\"")
         .append(page.name())
         .append("\">\n<nav>");
-    link(html, handbook.index(), page, folder, "Overview");
+    link(html, handbook.index(), page, folder, "Index");
     handbook.pages().forEach(each -> link(html, each, page, folder, label(each)));
     return html.append("</nav>\n<main>\n")
         .append(RENDERER.render(document))

@@ -56,7 +56,8 @@ final class RunbookEndpoints {
               List<String> known =
                   world.checklists().runbooks().stream().map(Runbook::name).toList();
               return new Problem(
-                  StatusCodes.NOT_FOUND, "unknown runbook '" + name + "'" + Nearest.hint(name, known));
+                  StatusCodes.NOT_FOUND,
+                  "unknown runbook '" + name + "'" + Nearest.hint(name, known));
             });
   }
 

@@ -374,7 +374,10 @@ final class SandboxEndpoints {
         .thenCompose(
             order -> {
               String line =
-                  required(order.command(), "command", "a fault command or operator action, such as chaos network heal");
+                  required(
+                      order.command(),
+                      "command",
+                      "a fault command or operator action, such as chaos network heal");
               call.role().requireMay(line);
               rate.count(call.id());
               String id =

@@ -1,6 +1,5 @@
 package dev.skew.serve.http;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.rehearse.scenario.Model;
@@ -10,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +91,8 @@ final class ScenarioFolder {
   Named resolve(@Nullable JsonNode given) {
     if (given == null || given.isNull()) {
       throw new Problem(
-          StatusCodes.BAD_REQUEST, "scenario is required: a name or the contents of a scenario file");
+          StatusCodes.BAD_REQUEST,
+          "scenario is required: a name or the contents of a scenario file");
     }
     if (!given.isTextual()) {
       return new Named(INLINE, given.toString()); // an object of JSON is one of YAML

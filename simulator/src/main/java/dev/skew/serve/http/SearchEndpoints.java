@@ -94,7 +94,8 @@ final class SearchEndpoints {
     int runs = order.runs() == null ? USUAL_RUNS : order.runs();
     if (runs < 1 || runs > MOST_RUNS) {
       throw new Problem(
-              StatusCodes.BAD_REQUEST, "runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
+              StatusCodes.BAD_REQUEST,
+              "runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
           .with("limit", MOST_RUNS);
     }
     Set<PromiseKind> promises = promises(order);
@@ -122,7 +123,8 @@ final class SearchEndpoints {
                   () ->
                       new Problem(
                           StatusCodes.BAD_REQUEST,
-                          "promises: unknown property '%s'; expected one of %s".formatted(label, PromiseKind.LABELS))));
+                          "promises: unknown property '%s'; expected one of %s"
+                              .formatted(label, PromiseKind.LABELS))));
     }
     return promises;
   }

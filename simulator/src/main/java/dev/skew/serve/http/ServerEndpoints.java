@@ -59,9 +59,7 @@ final class ServerEndpoints {
         .exceptionally(
             failure ->
                 Bodies.problem(
-                    new Problem(
-                        StatusCodes.SERVICE_UNAVAILABLE,
-                        "the journal is unavailable")));
+                    new Problem(StatusCodes.SERVICE_UNAVAILABLE, "the journal is unavailable")));
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {

@@ -16,10 +16,12 @@ final class ServerMetrics implements Exporter {
 
   private static final Metric REQUESTS =
       Metric.histogram(
-          "skew_http_request_duration_seconds", "Duration of HTTP requests in seconds, by route and status.");
+          "skew_http_request_duration_seconds",
+          "Duration of HTTP requests in seconds, by route and status.");
   private static final Metric STREAMS =
       Metric.gauge("skew_http_event_streams", "Number of open event streams.");
-  private static final Metric HEAP = Metric.gauge("jvm_memory_heap_used_bytes", "Used JVM heap in bytes.");
+  private static final Metric HEAP =
+      Metric.gauge("jvm_memory_heap_used_bytes", "Used JVM heap in bytes.");
   private static final Metric HEAP_MAX =
       Metric.gauge("jvm_memory_heap_max_bytes", "Maximum JVM heap in bytes.");
   private static final Metric THREADS = Metric.gauge("jvm_threads_current", "Threads.");

@@ -64,7 +64,8 @@ final class ShellEndpoints {
             typed -> {
               if (typed.line() == null) {
                 throw new Problem(
-                    StatusCodes.BAD_REQUEST, "line is required; send help to list the shell commands");
+                    StatusCodes.BAD_REQUEST,
+                    "line is required; send help to list the shell commands");
               }
               return type(call, session(call, Optional.ofNullable(typed.session())), typed.line());
             })

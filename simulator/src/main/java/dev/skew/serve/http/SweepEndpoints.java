@@ -75,7 +75,8 @@ final class SweepEndpoints {
                       scenario.displayName(parsed), scenario.text(), parsed.model().number());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               if (order.lastSeed() == null) {
-                throw new Problem(StatusCodes.BAD_REQUEST, "lastSeed is required: an integer such as 200");
+                throw new Problem(
+                    StatusCodes.BAD_REQUEST, "lastSeed is required: an integer such as 200");
               }
               long last = order.lastSeed();
               long count = last - first + 1;
@@ -106,7 +107,8 @@ final class SweepEndpoints {
       from = Integer.parseUnsignedInt(call.parameter("from").orElse("0"));
     } catch (NumberFormatException e) {
       return CompletableFuture.failedFuture(
-          new Problem(StatusCodes.BAD_REQUEST, "from must be a number of results to skip, such as 100"));
+          new Problem(
+              StatusCodes.BAD_REQUEST, "from must be a number of results to skip, such as 100"));
     }
     return JobResponses.of(
         "application/x-ndjson",

@@ -3,7 +3,6 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 
-import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Nearest;
@@ -21,6 +20,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -97,7 +97,8 @@ final class TeamEndpoints {
             .orElseThrow(
                 () ->
                     new Problem(
-                        StatusCodes.BAD_REQUEST, "scenario is required: a name such as truth-crisis"));
+                        StatusCodes.BAD_REQUEST,
+                        "scenario is required: a name such as truth-crisis"));
     // An inline scenario may be named like the last part of a built-in one: its runs come first.
     return team.runs(scenario, MOST_RUNS)
         .thenCompose(

@@ -162,7 +162,8 @@ final class TimelineEndpoints {
         Arrays.stream(Level.values())
             .filter(level -> level.label().equals(name))
             .findFirst()
-            .orElseThrow(() -> call.malformed("level must be debug, info, warn or error, got " + name));
+            .orElseThrow(
+                () -> call.malformed("level must be debug, info, warn or error, got " + name));
     return sandboxes.look(
         call.id(),
         world ->

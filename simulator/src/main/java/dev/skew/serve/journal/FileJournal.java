@@ -68,7 +68,8 @@ final class FileJournal extends JournalSettings {
 
   private JournalException inUse() {
     return new JournalException(
-        folder + ": in use by another server; stop that server or use a different --data directory");
+        folder
+            + ": in use by another server; stop that server or use a different --data directory");
   }
 
   @Override
@@ -116,7 +117,8 @@ final class FileJournal extends JournalSettings {
             + ": "
             + switch (reason.getErrorCode()) {
               case READONLY, CANTOPEN -> "not writable; choose a writable directory with --data";
-              case NOTADB -> "not a SQLite database; move the file or use a different --data directory";
+              case NOTADB ->
+                  "not a SQLite database; move the file or use a different --data directory";
               default -> reason.getMessage();
             });
   }

@@ -128,7 +128,10 @@ final class EmptyAnswer {
       return start + " has the same label set as a series on the right";
     }
     String advice = shared.isEmpty() ? "" : "; try on (" + String.join(", ", shared) + ")";
-    return start + " has a match on the right: the labels differ in " + String.join(", ", apart) + advice;
+    return start
+        + " has a match on the right: the labels differ in "
+        + String.join(", ", apart)
+        + advice;
   }
 
   /** The labels that must agree. */

@@ -69,7 +69,8 @@ final class MissingSeries {
     }
     for (LabelMatcher each : selector.matchers()) {
       if (family.stream().noneMatch(series -> each.matches(series.labels()))) {
-        return Optional.of("no series of %s matches %s; %s".formatted(metric, each, valuesOf(each, family)));
+        return Optional.of(
+            "no series of %s matches %s; %s".formatted(metric, each, valuesOf(each, family)));
       }
     }
     return Optional.of("no series of %s matches all of these labels".formatted(metric));

@@ -110,7 +110,8 @@ public final class Directory
                                             SandboxException.Kind.CONFLICT,
                                             "the sandbox limit of "
                                                 + enter.most()
-                                                + " has been reached; delete a sandbox or" + " raise skew.limits.sandboxes"))));
+                                                + " has been reached; delete a sandbox or"
+                                                + " raise skew.limits.sandboxes"))));
               }
               return Effect()
                   .persist(new Entered(enter.entry()))

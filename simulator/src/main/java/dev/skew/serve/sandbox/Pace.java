@@ -21,7 +21,8 @@ public record Pace(State state, double speed, long untilNanos) {
 
   public Pace {
     if (!(speed > 0 && speed <= MAX_SPEED)) {
-      throw new IllegalArgumentException("speed must be greater than 0 and at most 1000000, got " + speed);
+      throw new IllegalArgumentException(
+          "speed must be greater than 0 and at most 1000000, got " + speed);
     }
   }
 

@@ -245,8 +245,7 @@ public final class SandboxEntity
   }
 
   private Effect<SandboxEvent, SandboxState> onStrayed(SandboxState state, Strayed question) {
-    return refuse(
-        question.replyTo(), Kind.MOVED, "the sandbox has moved to another server; retry");
+    return refuse(question.replyTo(), Kind.MOVED, "the sandbox has moved to another server; retry");
   }
 
   /**
@@ -463,7 +462,8 @@ public final class SandboxEntity
     refuse(
         storingFor,
         Kind.UNSTORED,
-        "the journal is not writable and the outcome is unknown; retry, using the same id for a" + " command");
+        "the journal is not writable and the outcome is unknown; retry, using the same id for a"
+            + " command");
   }
 
   /** Only the world is unloaded: stopping the entity would lose the requests in its mailbox. */

@@ -257,8 +257,7 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
   }
 
   private static SandboxException over() {
-    return new SandboxException(
-        Kind.CONFLICT, "the run has ended; fork it to try other commands");
+    return new SandboxException(Kind.CONFLICT, "the run has ended; fork it to try other commands");
   }
 
   private void perform(Perform perform) {

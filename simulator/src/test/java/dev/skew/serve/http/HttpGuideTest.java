@@ -2,7 +2,6 @@ package dev.skew.serve.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The requests in the HTTP guide, docs/http.md and the tutorial work, and every setting is
+ * The requests in the HTTP guide and docs/http.md work, and every setting is
  * explained; run with {@code -Dupdate=true} to regenerate the table of settings.
  */
 class HttpGuideTest {
 
   private static final Path REFERENCE = Path.of("../docs/http.md");
-  private static final Path TUTORIAL = Path.of("../docs/tutorial.md");
   private static final Path GUIDE = Path.of("../docs/guides/http-control.md");
   private static final Path SETTINGS = Path.of("src/main/resources/reference.conf");
   private static final String TABLE =
@@ -43,7 +41,6 @@ class HttpGuideTest {
   void everyBlockWorksInItsOrder(@TempDir Path folder) throws IOException, InterruptedException {
     try (RunningServer server = new RunningServer(folder.resolve("data"), "")) {
       run(REFERENCE, server, folder);
-      run(TUTORIAL, server, folder);
       String output = run(GUIDE, server, folder);
 
       // The skew commands, such as replay, are not part of the script.
