@@ -52,7 +52,7 @@ function npm(...words) {
 
 function bundle() {
   if (Number.parseInt(process.versions.node) < 20) {
-    throw new Error(`it needs Node.js 20 or later, and this is ${process.versions.node}`);
+    throw new Error(`Node.js 20 or later is required; found ${process.versions.node}`);
   }
   once("install", ["package-lock.json"], "node_modules", () => npm("ci"));
   once("bundle", ["package-lock.json", ...SOURCES], ".build/web", () => npm("run", "build"));
@@ -65,7 +65,7 @@ try {
   // The visualizer and simulator modules both run this script, possibly at the same time.
   await withLock(".build/lock", bundle);
 } catch (failure) {
-  console.error(`The web page could not be built: ${failure.message}`);
+  console.error(`The web UI could not be built: ${failure.message}`);
   // Whoever only wants to run the program gets it without its page.
   process.exitCode = process.env.SKEW_PAGE === "optional" ? 0 : 1;
 }

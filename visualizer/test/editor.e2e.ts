@@ -4,7 +4,7 @@ import { picture, soakTest, test } from "./browser";
 
 test("a scenario is written, understood and started", async ({ open }) => {
   const page = await open("/editor");
-  await page.getByText("What will happen").waitFor();
+  await page.getByText("Preview").waitFor();
   await picture(page, "editor-light");
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
@@ -17,7 +17,7 @@ test("a scenario is written, understood and started", async ({ open }) => {
 
 test("mistakes are explained where they are", async ({ open }) => {
   const page = await open("/editor", { theme: "dark" });
-  await page.getByText("What will happen").waitFor();
+  await page.getByText("Preview").waitFor();
 
   await page.getByRole("textbox", { name: "Scenario" }).click();
   await page.keyboard.press("Control+Home");

@@ -51,7 +51,7 @@ soakTest("what cannot be is refused beside its field", async ({ open }) => {
   await page.getByText("above 0").waitFor();
   await page.getByLabel("Speed").fill("2");
   await page.getByLabel("Seed", { exact: true }).fill("4x");
-  await page.getByText("a whole number").waitFor();
+  await page.getByText("must be an integer").waitFor();
   await page.getByRole("button", { name: "Start truth-crisis" }).click();
 
   expect(await page.locator("input:focus").inputValue()).toBe("4x");
@@ -78,10 +78,10 @@ test("a recording that was downloaded is opened again", async ({ open }) => {
   const made = await sandboxAt("incidents/github-2018", 60);
   const page = await open("/");
 
-  await page.getByRole("button", { name: `More for incidents/github-2018 ${made.id}` }).click();
+  await page.getByRole("button", { name: `Actions for incidents/github-2018 ${made.id}` }).click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("menuitem", { name: "Download its recording" }).click(),
+    page.getByRole("menuitem", { name: "Download recording" }).click(),
   ]);
   await page.locator("#running input[type=file]").setInputFiles(await download.path());
   await page.waitForURL("**/timeline");
@@ -105,11 +105,11 @@ soakTest("a file that is no recording is refused in words", async ({ open }) => 
 test("a sandbox is deleted after a question", async ({ open }) => {
   const { id } = await sandboxAt("message-loss", 0);
   const page = await open("/");
-  const more = page.getByRole("button", { name: `More for message-loss ${id}` });
+  const more = page.getByRole("button", { name: `Actions for message-loss ${id}` });
 
   await more.click();
   await page.getByRole("menuitem", { name: "Delete it" }).click();
-  await page.getByText("Delete message-loss for everybody?").waitFor();
+  await page.getByText("Delete message-loss for all users?").waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("alert").waitFor({ state: "detached" });
   await more.click();
@@ -144,13 +144,13 @@ test("a sweep finds the seed that breaks a promise, and a click has it again", a
 soakTest("a sweep is begun, and stopped", async ({ open }) => {
   const page = await open("/");
 
-  await page.getByRole("link", { name: "Many seeds" }).click();
+  await page.getByRole("link", { name: "Seed sweep" }).click();
   await page.getByRole("combobox", { name: "Scenario" }).selectOption("message-loss");
-  await page.getByLabel("to seed").fill("0");
-  await page.getByText("not below 1").waitFor();
-  expect(await page.getByRole("button", { name: "Run them" }).isDisabled()).toBe(true);
-  await page.getByLabel("to seed").fill("500");
-  await page.getByRole("button", { name: "Run them" }).click();
+  await page.getByLabel("Last seed").fill("0");
+  await page.getByText("must be at least 1").waitFor();
+  expect(await page.getByRole("button", { name: "Run sweep" }).isDisabled()).toBe(true);
+  await page.getByLabel("Last seed").fill("500");
+  await page.getByRole("button", { name: "Run sweep" }).click();
   await page.getByText("500 seeds of message-loss").waitFor();
   await page.getByRole("button", { name: "Stop" }).click();
 
@@ -162,7 +162,7 @@ test("own alert rules watch what is started", async ({ open }) => {
   const page = await open("/");
 
   await page
-    .getByLabel("File of alert rules")
+    .getByLabel("Alert rule file")
     .setInputFiles({ name: "mine.yaml", mimeType: "application/yaml", buffer: Buffer.from(rules) });
   await page.getByRole("button", { name: "mine.yaml" }).waitFor();
   await page.getByRole("button", { name: "Start message-loss" }).click();
@@ -175,7 +175,7 @@ soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
   const page = await open("/");
 
   await page
-    .getByLabel("File of alert rules")
+    .getByLabel("Alert rule file")
     .setInputFiles({ name: "mine.yaml", mimeType: "application/yaml", buffer: Buffer.from("no") });
   await page.getByRole("button", { name: "mine.yaml" }).waitFor();
   await page.getByRole("button", { name: "Start unsafe/votes-not-persisted" }).click();
@@ -229,11 +229,11 @@ soakTest("everybody can read it, in both themes and on a phone", async ({ open }
   await page.getByRole("button", { name: "Start seed 3" }).waitFor();
   await page.getByLabel("Speed").fill("0");
   await page
-    .getByRole("button", { name: /^More for/ })
+    .getByRole("button", { name: /^Actions for/ })
     .first()
     .click();
   await page.getByRole("menuitem", { name: "Delete it" }).click();
-  await page.getByText("for everybody?").waitFor();
+  await page.getByText("for all users?").waitFor();
 
   await picture(page, "library-light");
   expect(await barriers(page)).toEqual([]);

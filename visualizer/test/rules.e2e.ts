@@ -24,7 +24,7 @@ test(
     await page.getByLabel("Last seed").fill("2");
 
     await page.getByRole("button", { name: "Judge", exact: true }).click();
-    await page.getByText("Is it found?").waitFor({ timeout: PATIENCE_MILLIS });
+    await page.getByText("Detection by fault").waitFor({ timeout: PATIENCE_MILLIS });
 
     const id = idIn(page, "tuning");
     const told = await ask<Answer<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
@@ -32,14 +32,14 @@ test(
     const line = page.getByRole("row").filter({ hasText: "clock-skew" }).first();
     expect(clocks?.of).toBe(2);
     expect(await line.innerText()).toContain(`${clocks?.found ?? ""} of 2`);
-    const result = page.getByRole("region", { name: "What came of it" });
+    const result = page.getByRole("region", { name: "Results" });
     for (const rule of told.result?.rules ?? []) {
       await result.getByText(rule.name, { exact: true }).first().waitFor();
     }
     await everybodyCanUse(page, open, "judged");
 
     await page.reload();
-    await page.getByRole("button", { name: "Look at seed 1, clock-skew" }).click();
+    await page.getByRole("button", { name: "Reproduce seed 1, clock-skew" }).click();
     await page.getByRole("navigation", { name: "Views" }).waitFor();
 
     const sandbox = /sandboxes\/(\w+)\/alerts/.exec(page.url())?.[1] ?? "";
@@ -61,7 +61,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
   await choose(page, "plain-cluster");
   await page.getByLabel("Runs").fill("1");
 
-  await page.getByRole("button", { name: "Search blind spots" }).click();
+  await page.getByRole("button", { name: "Find blind spots" }).click();
   await page.getByText("One blind spot").waitFor({ timeout: PATIENCE_MILLIS });
   await page.getByRole("button", { name: "Stop" }).waitFor({ state: "detached" });
 
@@ -71,7 +71,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
   await page.getByRole("heading", { name: find?.kinds.join(" and ") ?? "?" }).waitFor();
   await everybodyCanUse(page, open, "searched");
 
-  await page.getByRole("button", { name: "Open in the editor" }).click();
+  await page.getByRole("button", { name: "Open in editor" }).click();
   await page.getByText(find?.scenario.split("\n")[0] ?? "?").waitFor();
 });
 

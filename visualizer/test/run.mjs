@@ -4,7 +4,7 @@ import { findChromium } from "./chromium.mjs";
 
 const browser = findChromium();
 if (browser === undefined) {
-  console.error("no Chromium; install one, or say in SKEW_BROWSER where it is");
+  console.error("Chromium not found; install it or set SKEW_BROWSER to its path");
   process.exit(3);
 }
 process.env.SKEW_BROWSER = browser;

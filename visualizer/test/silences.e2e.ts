@@ -25,8 +25,8 @@ test("whoever is on call silences what pages, by keys alone", async ({ open }) =
   await clock.getByRole("button", { name: "Silence" }).press("Enter");
   expect(await barriers(page)).toEqual([]);
 
-  await page.getByLabel("Because").fill("known");
-  await page.getByLabel("Because").press("Enter");
+  await page.getByLabel("Comment").fill("known");
+  await page.getByLabel("Comment").press("Enter");
 
   await clock.getByText("silenced by somebody, 10m left").waitFor();
   expect(await page.title()).not.toContain("ClockSkewHigh");
@@ -40,21 +40,21 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   const panel = page.locator("section", { has: page.getByRole("heading", { name: /^Silences/ }) });
   const silence = async (matchers: string, length: string, delay = "") => {
     await panel.getByRole("button", { name: "New silence" }).click();
-    await page.getByLabel("Alerts with").fill(matchers);
-    await page.getByLabel("For", { exact: true }).fill(length);
-    await page.getByLabel("Beginning in").fill(delay);
-    await page.getByLabel("Silenced by").fill("ada");
+    await page.getByLabel("Matchers").fill(matchers);
+    await page.getByLabel("Duration", { exact: true }).fill(length);
+    await page.getByLabel("Starts in").fill(delay);
+    await page.getByLabel("Creator").fill("ada");
     await page.getByRole("button", { name: "Silence", exact: true }).last().click();
   };
 
   await silence("severity=warn", "5m");
   await panel.getByText("5m left").waitFor();
   await silence("team=data", "1h", "10m");
-  await panel.getByText("pending: begins in 10m, for 1h").waitFor();
+  await panel.getByText("pending: starts in 10m, for 1h").waitFor();
   await silence("team!=data", "1h");
   await page.getByRole("alert").getByText("none of the labels").waitFor();
   await page.keyboard.press("Escape");
-  await page.getByLabel("Alerts with").waitFor({ state: "detached" });
+  await page.getByLabel("Matchers").waitFor({ state: "detached" });
 
   await page.getByText(/fire, .* silenced$/).waitFor();
   await page.getByText("silenced by ada, 5m left").first().waitFor();
@@ -63,9 +63,9 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   await picture(page, "silences-dark");
   expect(await barriers(page)).toEqual([]);
 
-  await panel.getByRole("button", { name: 'End silence of severity="warn"' }).click();
+  await panel.getByRole("button", { name: 'Expire silence severity="warn"' }).click();
   await panel.getByText("1 over").click();
-  await panel.getByText("over since 3:20").waitFor();
+  await panel.getByText("expired at 3:20").waitFor();
   expect(await page.getByText(/silenced by/).count()).toBe(0);
 });
 
@@ -75,10 +75,10 @@ soakTest("nobody is paged for what is silenced", async ({ open }) => {
     width: 390,
   });
   await page.getByRole("button", { name: "New silence" }).click();
-  await page.getByLabel("Alerts with").fill('alertname=~".+"');
-  await page.getByLabel("For", { exact: true }).fill("1h");
+  await page.getByLabel("Matchers").fill('alertname=~".+"');
+  await page.getByLabel("Duration", { exact: true }).fill("1h");
   await picture(page, "silences-phone");
-  await page.getByLabel("For", { exact: true }).press("Enter");
+  await page.getByLabel("Duration", { exact: true }).press("Enter");
   await page.getByText("1h left", { exact: false }).first().waitFor();
   const before = (await told()).pages.length;
 

@@ -6,7 +6,7 @@ soakTest("lanes leave room for the log", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 300, true);
   const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
   await drawn(page);
-  const log = page.getByRole("list", { name: "Lines of the log, the latest first" });
+  const log = page.getByRole("list", { name: "Log lines, newest first" });
   await log.getByRole("listitem").first().waitFor();
 
   for (const height of [800, 600]) {
@@ -23,7 +23,7 @@ test("says how far it is with comparing two futures", async ({ open }) => {
   await page.getByText("What if …").click();
   await page.getByLabel(/^Add at/).fill("chaos network heal");
 
-  await page.getByRole("button", { name: "Compare both futures" }).click();
+  await page.getByRole("button", { name: "Compare with baseline" }).click();
 
   const status = page.getByRole("status").filter({ hasText: "Both futures" });
   await status.getByText(/: [1-9]\d* %/).waitFor();

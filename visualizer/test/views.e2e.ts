@@ -76,20 +76,20 @@ test("a trainer sees how a write becomes safe, also while time stands still", as
 
   const page = await open(path, { token: tokens.trainer });
   await page.getByText(note).waitFor();
-  await page.getByLabel("Chosen node").selectOption("etcd-0");
+  await page.getByLabel("Selected node").selectOption("etcd-0");
   await page.getByText(/etcd-0 writes entry \d+;/).waitFor();
   await picture(page, "cluster-write");
 
   const other = await open(path, { token: tokens.onCall });
   await drawn(other);
-  expect(await other.getByText("A write, slowed down").count()).toBe(0);
+  expect(await other.getByText("Write in slow motion").count()).toBe(0);
 });
 
 test("a trainer breaks the cluster and mends it, without a word to type", async ({ open }) => {
   const { id, tokens } = await sandboxAt("plain-cluster", 10);
   const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.trainer });
   await drawn(page);
-  const panel = page.locator("section", { has: page.getByRole("heading", { name: "Break it" }) });
+  const panel = page.locator("section", { has: page.getByRole("heading", { name: "Inject a fault" }) });
   const deeds = await panel.locator("button[title]").all();
   expect(deeds.length).toBeGreaterThan(1);
 

@@ -73,7 +73,7 @@ export async function send(route: string, details: Details, method = "get"): Pro
     if (details.signal?.aborted) {
       throw failure;
     }
-    throw new Problem(0, "The server does not answer.");
+    throw new Problem(0, "The server is not responding.");
   });
   if (!response.ok) {
     throw await problemOf(response);

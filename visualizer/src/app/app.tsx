@@ -33,8 +33,8 @@ export function App() {
         </Route>
         <Route>
           <Frame>
-            <Empty title="There is no such page">
-              <Link href="/">Go to the library</Link>
+            <Empty title="Page not found">
+              <Link href="/">Go to the home page</Link>
             </Empty>
           </Frame>
         </Route>

@@ -15,15 +15,15 @@ export class Boundary extends Component<{ children: ReactNode }, { isBroken: boo
 
   override render() {
     return this.state.isBroken ? (
-      <Empty title="This part of the page does not work">
-        <p>The server may be newer than the page. The sandbox goes on meanwhile.</p>
+      <Empty title="This view failed to load">
+        <p>The server may have been upgraded. Sandboxes are not affected.</p>
         <Button
           size="xs"
           onClick={() => {
             location.reload();
           }}
         >
-          Load the page again
+          Reload
         </Button>
       </Empty>
     ) : (

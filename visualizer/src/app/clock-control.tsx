@@ -14,14 +14,14 @@ export function ClockControl() {
   const { isTrainer } = useSandbox();
   const reading = useClock();
   return (
-    <div className={styles.clock} role="group" aria-label="Clock of the sandbox">
+    <div className={styles.clock} role="group" aria-label="Sandbox clock">
       {isTrainer && reading.state !== "over" && <Motion />}
       <Time />
       {reading.state === "over" ? (
-        <span className={styles.state}>over</span>
+        <span className={styles.state}>ended</span>
       ) : (
         <>
-          {reading.state !== "running" && <span className={styles.state}>{reading.state}</span>}
+          {reading.state !== "running" && <span className={styles.state}>{reading.state === "rushing" ? "fast-forwarding" : reading.state}</span>}
           {isTrainer ? <Speed /> : <span className="dim">{speedText(reading.speed)}</span>}
         </>
       )}
@@ -47,8 +47,8 @@ function Time() {
   }, [reading]);
   return (
     <span className={styles.time}>
-      <span ref={time} className={styles.stopwatch} title="Virtual time since the start" />
-      <span className={styles.date} title="The date in the sandbox, UTC">
+      <span ref={time} className={styles.stopwatch} title="Elapsed virtual time" />
+      <span className={styles.date} title="Simulated date (UTC)">
         {date(reading.date)}
       </span>
     </span>
@@ -74,8 +74,8 @@ function Motion() {
     }
   };
   useKeys("Time", [
-    { key: " ", does: "Pause or go on", run: toggle },
-    { key: ".", does: "One second further", run: step },
+    { key: " ", does: "Pause or resume", run: toggle },
+    { key: ".", does: "Step one second", run: step },
     {
       key: "+",
       does: "Faster",
@@ -91,7 +91,7 @@ function Motion() {
       },
     },
   ]);
-  const label = isPaused ? "Go on" : "Pause";
+  const label = isPaused ? "Resume" : "Pause";
   return (
     <>
       <Tooltip label={`${label} (Space)`}>
@@ -101,8 +101,8 @@ function Motion() {
           </svg>
         </ActionIcon>
       </Tooltip>
-      <Tooltip label="One second further (.)">
-        <ActionIcon variant="default" aria-label="One second further" onClick={step}>
+      <Tooltip label="Step one second (.)">
+        <ActionIcon variant="default" aria-label="Step one second" onClick={step}>
           <svg viewBox="0 0 16 16" width={14} height={14} fill="currentColor" aria-hidden>
             <path d="M3 2v12l8-6zM11 2h2v12h-2z" />
           </svg>
@@ -125,7 +125,7 @@ function Speed() {
         </UnstyledButton>
       </Menu.Target>
       <Menu.Dropdown>
-        <Menu.Label>Virtual seconds a second</Menu.Label>
+        <Menu.Label>Virtual seconds per second</Menu.Label>
         {SPEEDS.map((each) => (
           <Menu.Item
             key={each}
@@ -148,11 +148,11 @@ function Speed() {
         >
           <TextInput
             size="xs"
-            aria-label="Another speed"
-            placeholder="Another, such as 2.5"
+            aria-label="Custom speed"
+            placeholder="Custom, such as 2.5"
             inputMode="decimal"
             value={own}
-            error={own !== "" && !(Number(own) > 0 && Number(own) <= 1e6) && "0 to 1,000,000"}
+            error={own !== "" && !(Number(own) > 0 && Number(own) <= 1e6) && "Must be above 0 and at most 1,000,000"}
             onChange={(event) => {
               setOwn(event.currentTarget.value);
             }}

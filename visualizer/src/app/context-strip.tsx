@@ -62,7 +62,7 @@ export function ContextStrip() {
             transform={`translate(${scale.x(shown)} 0)`}
             tabIndex={0}
             role="slider"
-            aria-label="Instant that the page shows"
+            aria-label="Selected time"
             aria-valuemin={0}
             aria-valuemax={Math.round(now)}
             aria-valuenow={Math.round(shown)}

@@ -22,7 +22,7 @@ export function FiringAlerts() {
   return (
     <span
       className={styles.badge}
-      title={counted(firing.map(({ alertname }) => alertname)) || "No alert fires"}
+      title={counted(firing.map(({ alertname }) => alertname)) || "No alerts are firing"}
     >
       <Severity
         level={heard > 0 ? "alert" : silenced > 0 ? "none" : "ok"}

@@ -18,10 +18,10 @@ export function Frame(props: {
   return (
     <div className={styles.frame}>
       <a className={styles.skip} href="#view">
-        Go to the view
+        Skip to content
       </a>
       <header className={styles.head}>
-        <Link href="/" className={styles.home} aria-label="Skew: library">
+        <Link href="/" className={styles.home} aria-label="Skew home">
           <img src={iconUrl} alt="" width={20} height={20} />
           <b>Skew</b>
         </Link>

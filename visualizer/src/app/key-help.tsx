@@ -31,10 +31,10 @@ const NAMES: Readonly<Record<string, string>> = {
 export function KeyHelp() {
   const opened = useSyncExternalStore(subscribe, () => isOpen);
   const groups = useKeyGroups();
-  useKeys("Page", [
+  useKeys("General", [
     {
       key: "?",
-      does: "This list",
+      does: "Show keyboard shortcuts",
       run: () => {
         show(true);
       },
@@ -47,7 +47,7 @@ export function KeyHelp() {
       onClose={() => {
         show(false);
       }}
-      title="Keys"
+      title="Keyboard shortcuts"
       size="md"
     >
       {titles.map((title) => (
@@ -74,11 +74,11 @@ export function KeyHelp() {
 
 export function KeyHelpButton() {
   return (
-    <Tooltip label="Keys (?)">
+    <Tooltip label="Keyboard shortcuts (?)">
       <ActionIcon
         variant="subtle"
         color="gray"
-        aria-label="Keys"
+        aria-label="Keyboard shortcuts"
         onClick={() => {
           show(true);
         }}

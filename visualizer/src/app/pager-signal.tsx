@@ -17,7 +17,7 @@ export function PagerSignal(props: { title: string }) {
   useKeys("Pager", [
     {
       key: "s",
-      does: sound ? "Sound off" : "Sound on",
+      does: sound ? "Mute the pager" : "Unmute the pager",
       run: () => {
         if (!sound) {
           beep();

@@ -10,7 +10,7 @@ export function RoleBadge() {
   const token = tokenFor(`invitation ${id}`);
   if (!isTrainer) {
     return (
-      <span className={styles.badge} title="You see what engineers see, and may mend.">
+      <span className={styles.badge} title="You can see telemetry and take operator actions. Injected faults are hidden.">
         on call
       </span>
     );
@@ -23,9 +23,9 @@ export function RoleBadge() {
         </UnstyledButton>
       </Popover.Target>
       <Popover.Dropdown className={styles.about}>
-        <p>You see the truth, break things and move time. Do not show this page in a drill.</p>
+        <p>You can see and inject faults and control the clock. Do not share this screen with trainees.</p>
         {token === undefined ? (
-          <p className="dim">The link for others is with whoever made this sandbox.</p>
+          <p className="dim">The trainee link is available in the browser tab that created this sandbox.</p>
         ) : (
           <Invitation link={invitation(id, token)} />
         )}
@@ -38,7 +38,7 @@ function Invitation(props: { link: string }) {
   const [isCopied, copy] = useCopy(props.link);
   return (
     <UnstyledButton className={styles.copy} onClick={copy}>
-      {isCopied ? "Copied" : "Copy the link for whoever is on call"}
+      {isCopied ? "Copied" : "Copy trainee link"}
     </UnstyledButton>
   );
 }

@@ -14,29 +14,28 @@ export function SandboxNotices(props: { problem: Problem | null }) {
   const [at, setAt] = useInstant();
   return (
     <>
-      {problem && <Notice>{reason(problem)} What you see is the last that was heard of it.</Notice>}
+      {problem && <Notice>{reason(problem)} Showing the last known state.</Notice>}
       {limit !== undefined && <Notice>Paused at a memory limit: {limit}.</Notice>}
       {divergence !== undefined && (
-        <Notice>This run differs from the one that was stored: {divergence}.</Notice>
+        <Notice>This run diverged from its stored history: {divergence}.</Notice>
       )}
       {setback !== undefined && (
         <Notice>
-          The sandbox had come to {stopwatch(setback, 0)}, and its clock jumped back: the server was
-          started again, and lives on from what it had stored.
+          The clock moved back from {stopwatch(setback, 0)}: the server restarted and resumed from the last stored state.
         </Notice>
       )}
       {at !== undefined && at > now && (
         <Notice>
           {state === "over"
-            ? `The run was over before ${stopwatch(at, 0)}. You see its end.`
-            : `${stopwatch(at, 0)} is still to come. You see what is now.`}{" "}
+            ? `The run ended before ${stopwatch(at, 0)}. Showing its final state.`
+            : `${stopwatch(at, 0)} has not been reached yet. Showing the current state.`}{" "}
           <button
             type="button"
             onClick={() => {
               setAt(undefined);
             }}
           >
-            {state === "over" ? "Stay there" : "Stay with now"}
+            {state === "over" ? "Dismiss" : "Follow live"}
           </button>
         </Notice>
       )}
@@ -48,7 +47,7 @@ function reason({ status, message }: Problem): string {
   if (status === 404) {
     return "This sandbox was deleted.";
   }
-  return status >= 500 ? "The server does not answer; the page asks again." : message;
+  return status >= 500 ? "The server is not responding; retrying." : message;
 }
 
 function Notice(props: { children: ReactNode }) {

@@ -27,15 +27,15 @@ export function SandboxPage(props: { id: string; view: string }) {
         {!error && (
           <div role="status" className={styles.waiting}>
             <Empty title="Waiting for the sandbox">
-              <p>One that was forked lives through its past first.</p>
+              <p>A forked sandbox replays its history first.</p>
             </Empty>
           </div>
         )}
         {error && (
           <Trouble problem={error} retry={refetch}>
             {error.status === 401 && <TokenForm holder={`sandbox ${id}`} />}
-            {error.status === 404 && <p>The sandbox {id} was deleted, or never was.</p>}
-            <Link href="/">Go to the library</Link>
+            {error.status === 404 && <p>Sandbox {id} does not exist or was deleted.</p>}
+            <Link href="/">Go to the home page</Link>
           </Trouble>
         )}
       </Frame>
@@ -72,8 +72,8 @@ export function SandboxPage(props: { id: string; view: string }) {
             </Suspense>
           </Boundary>
         ) : (
-          <Empty title={`There is no view ${props.view}`}>
-            <Link href={`/sandboxes/${id}/${VIEWS[0].name}`}>Show the cluster</Link>
+          <Empty title={`Unknown view "${props.view}"`}>
+            <Link href={`/sandboxes/${id}/${VIEWS[0].name}`}>Open the Cluster view</Link>
           </Empty>
         )}
       </Frame>
@@ -95,7 +95,7 @@ function Navigation(props: { id: string; current: string }) {
     })),
     {
       key: "l",
-      does: "Library",
+      does: "Home",
       run: () => {
         navigate("/");
       },

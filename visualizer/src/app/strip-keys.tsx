@@ -1,3 +1,4 @@
+import { plural } from "../base/plural";
 import type { Seconds } from "../base/time";
 import { stepOf, type TimeScale } from "../base/time-scale";
 import { type Mark, neighbour } from "../state/marks";
@@ -16,7 +17,7 @@ export function StripKeys(props: {
 }) {
   const { marks, shown, now, go } = props;
   const step = stepOf(props.scale.span, STEPS);
-  const unit = step === 1 ? "One second" : `${step} seconds`;
+  const unit = plural(step, "second");
   const by = (seconds: Seconds) => () => {
     go(Math.max(Math.round(shown / step) * step + seconds, 0));
   };
@@ -24,13 +25,13 @@ export function StripKeys(props: {
     go(neighbour(marks, shown, isForward)?.at ?? (isForward ? now : 0));
   };
   useKeys("Time", [
-    { key: "ArrowLeft", does: `${unit} back`, run: by(-step) },
-    { key: "ArrowRight", does: `${unit} on`, run: by(step) },
-    { key: "[", does: "To what happened before", run: toMark(false) },
-    { key: "]", does: "To what happened next", run: toMark(true) },
+    { key: "ArrowLeft", does: `Back ${unit}`, run: by(-step) },
+    { key: "ArrowRight", does: `Forward ${unit}`, run: by(step) },
+    { key: "[", does: "Previous event", run: toMark(false) },
+    { key: "]", does: "Next event", run: toMark(true) },
     {
       key: "Escape",
-      does: "Back to now",
+      does: "Back to live",
       run: () => {
         go(now);
       },

@@ -22,9 +22,9 @@ export function StripNote(props: { timeline: Timeline; scale: TimeScale; at: Sec
         <b>{stopwatch(at, 0)}</b> <span className="dim">{logged(timeline.run, at)}</span>
       </p>
       <Marks marks={began} />
-      {lasting.length > 0 && <p className="dim">Going on</p>}
+      {lasting.length > 0 && <p className="dim">Ongoing</p>}
       <Marks marks={lasting} />
-      <p className="dim">Click or drag, and the page shows this instant.</p>
+      <p className="dim">Click or drag to select a time.</p>
     </div>
   );
 }
@@ -53,6 +53,6 @@ function logged({ binSeconds, lines }: Timeline["run"], at: Seconds): string {
   const bad = count(["warn", "error"]);
   const span = binSeconds === 1 ? "this second" : `in ${binSeconds} seconds`;
   return all === 0
-    ? "nothing logged"
-    : `${all} ${all === 1 ? "line" : "lines"} logged ${span}${bad === 0 ? "" : `, ${bad} of them warnings or errors`}`;
+    ? "no log lines"
+    : `${all} ${all === 1 ? "line" : "lines"} logged ${span}${bad === 0 ? "" : `, ${bad} at warn level or above`}`;
 }

@@ -12,7 +12,7 @@ export function StripSide(props: { shown: Seconds; isLive: boolean; goToNow: () 
     <div className={styles.side}>
       {isLive ? (
         <>
-          <b>{isOver ? "The end" : "Live"}</b>
+          <b>{isOver ? "Ended" : "Live"}</b>
           <span className="dim">last {duration(length)}</span>
         </>
       ) : (
@@ -20,10 +20,10 @@ export function StripSide(props: { shown: Seconds; isLive: boolean; goToNow: () 
           <b>{stopwatch(shown)}</b>
           <button
             type="button"
-            title="Esc. Orders and the shell act now, whatever is shown."
+            title="Shortcut: Esc. Commands always apply at the current time, not the selected time."
             onClick={goToNow}
           >
-            {isOver ? "To the end" : "Back to now"}
+            {isOver ? "Go to end" : "Back to live"}
           </button>
         </>
       )}

@@ -37,7 +37,7 @@ export function StripWindow(props: {
         transform={`translate(${from} 0)`}
         tabIndex={0}
         role="slider"
-        aria-label="How far charts look back"
+        aria-label="Chart time range"
         aria-valuemin={SHORTEST}
         aria-valuemax={Math.round(Math.max(shown, length))}
         aria-valuenow={length}
@@ -51,7 +51,7 @@ export function StripWindow(props: {
         }}
         {...handlers}
       >
-        <title>{`Charts show ${duration(length)}; drag to see more or less`}</title>
+        <title>{`Chart time range: ${duration(length)}. Drag to change it.`}</title>
         <rect x={-8} width={16} height={STRIP_HEIGHT} fill="transparent" />
         <path d={`M0 0v${STRIP_HEIGHT}M-2 20h4v16h-4z`} />
       </g>

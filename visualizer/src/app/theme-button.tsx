@@ -10,8 +10,8 @@ export function ThemeButton() {
   const next = () => {
     setColorScheme(NEXT[colorScheme]);
   };
-  useKeys("Page", [{ key: "t", does: "Light, dark or automatic colours", run: next }]);
-  const label = `Colours: ${colorScheme}`;
+  useKeys("General", [{ key: "t", does: "Switch theme (light, dark, auto)", run: next }]);
+  const label = `Theme: ${colorScheme}`;
   return (
     <Tooltip label={label}>
       <ActionIcon variant="subtle" color="gray" aria-label={label} onClick={next}>

@@ -26,7 +26,7 @@ export function marksOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
     ...alerts.alerts.flatMap(markOfAlert),
     ...Object.entries(alerts.acknowledged).map(([fingerprint, { at, by }]) => {
       const alert = alerts.alerts.find((each) => each.fingerprint === fingerprint);
-      return moment("act", at, `${by} takes ${alert?.alertname ?? "an alert"}`);
+      return moment("act", at, `${by} acknowledged ${alert?.alertname ?? "an alert"}`);
     }),
     ...alerts.silences
       // One that was ended before it began never was.
@@ -35,7 +35,7 @@ export function marksOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
         kind: "act",
         at: from,
         until,
-        text: `${createdBy} silences ${formatMatchers(matchers)}`,
+        text: `${createdBy} silenced ${formatMatchers(matchers)}`,
       })),
     ...run.acts
       .filter(({ at }) => !run.landmarks.some((line) => line.node === AUDIT && line.at === at))
@@ -46,7 +46,7 @@ export function marksOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
         node === AUDIT ? moment("act", at, message) : moment("election", at, `${node} ${message}`),
       ),
     ...run.said.map(({ at, who, claim }) =>
-      moment("claim", at, claim === null ? `${who} asks for a hint` : `${who} says: ${claim}`),
+      moment("claim", at, claim === null ? `${who} requested a hint` : `${who} diagnosed: ${claim}`),
     ),
   ].sort((a, b) => a.at - b.at);
 }

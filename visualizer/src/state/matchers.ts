@@ -15,7 +15,7 @@ export function parseMatchers(text: string): Matcher[] {
   while (rest.trim() !== "") {
     const found = FORM.exec(rest);
     if (!found) {
-      throw new Error(`“${rest.trim()}” is no condition; write it as severity=warn`);
+      throw new Error(`Invalid matcher “${rest.trim()}”; expected a form such as severity=warn`);
     }
     const [all, name = "", operator = "", quoted, plain] = found;
     matchers.push({
@@ -27,7 +27,7 @@ export function parseMatchers(text: string): Matcher[] {
     rest = rest.slice(all.length);
   }
   if (matchers.length === 0) {
-    throw new Error("Name at least one label, as in severity=warn");
+    throw new Error("Enter at least one matcher, such as severity=warn");
   }
   return matchers;
 }

@@ -39,7 +39,7 @@ export function Breaking(props: {
             order.mutate({ command: MEND });
           }}
         >
-          Mend all
+          Clear all faults
         </Button>
       </div>
       <form
@@ -52,13 +52,13 @@ export function Breaking(props: {
           size="xs"
           aria-label="Command"
           list="faults"
-          placeholder="or a command: chaos ..."
+          placeholder="Custom command: chaos …"
           value={command}
           error={order.error?.message}
           rightSectionWidth={56}
           rightSection={
             <Button size="compact-xs" type="submit" disabled={!command.trim() || order.isPending}>
-              Do it
+              Run
             </Button>
           }
           onChange={(event) => {
@@ -83,7 +83,7 @@ function Done({ done }: { done: Schema<"Done"> }) {
   return (
     <p role="status" className={styles.done}>
       <code>{done.command}</code>{" "}
-      {done.refused ? `is refused: ${reasons}` : nodes.length > 0 && `on ${listed(nodes)}`}
+      {done.refused ? `was rejected: ${reasons}` : nodes.length > 0 && `on ${listed(nodes)}`}
     </p>
   );
 }
@@ -93,17 +93,17 @@ type Deed = readonly [name: string, command: string];
 const MEND = "chaos clear";
 
 const CLUSTER: readonly Deed[] = [
-  ["Cut 40 % off", "chaos network partition --nodes 40%"],
-  ["Kill the leader", "chaos node crash --nodes leader"],
-  ["Delay by 500 ms", "chaos network delay --latency 500ms --nodes all"],
-  ["Lose 10 %", "chaos network loss --probability 10% --nodes all"],
-  ["Set clocks ahead", "chaos time jump --by +5m --duration 10m --nodes 20%"],
+  ["Partition 40 %", "chaos network partition --nodes 40%"],
+  ["Crash leader", "chaos node crash --nodes leader"],
+  ["Add 500 ms latency", "chaos network delay --latency 500ms --nodes all"],
+  ["Drop 10 % of packets", "chaos network loss --probability 10% --nodes all"],
+  ["Step clocks +5m", "chaos time jump --by +5m --duration 10m --nodes 20%"],
 ];
 
 const nodeDeeds = (node: string): readonly Deed[] => [
-  ["Cut off", `chaos network partition --nodes ${node}`],
-  ["Kill", `chaos node crash --nodes ${node}`],
+  ["Partition", `chaos network partition --nodes ${node}`],
+  ["Crash", `chaos node crash --nodes ${node}`],
   ["Pause", `chaos node pause --nodes ${node}`],
   ["Slow down", `chaos node slow --factor 10 --nodes ${node}`],
-  ["Set its clock ahead", `chaos time jump --by +5m --duration 10m --nodes ${node}`],
+  ["Step clock +5m", `chaos time jump --by +5m --duration 10m --nodes ${node}`],
 ];

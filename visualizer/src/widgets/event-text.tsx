@@ -9,7 +9,7 @@ export function EventText(props: { event: SandboxEvent }) {
   if (event.type === "fault") {
     return (
       <>
-        <span className={styles.truth} title="The truth; whoever is on call does not see it">
+        <span className={styles.truth} title="Injected fault, hidden from trainees">
           ✦
         </span>
         <span className={styles.truth}>{faultText(event)}</span>
@@ -29,7 +29,7 @@ export function EventText(props: { event: SandboxEvent }) {
 
 function faultText(event: Extract<SandboxEvent, { type: "fault" }>): string {
   const { command, nodes, reason } = event.fields;
-  const what = { "fault-injected": "", "fault-cleared": "over: ", "fault-refused": "refused: " }[
+  const what = { "fault-injected": "", "fault-cleared": "ended: ", "fault-refused": "rejected: " }[
     event.kind
   ];
   const parts = [text(command) || event.kind, listed(text(nodes).split(",")), text(reason)];

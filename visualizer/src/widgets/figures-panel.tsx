@@ -8,14 +8,13 @@ import { Severity } from "./severity";
 /** A few figures with what they should be, and how the one that matters most came about. */
 export function FiguresPanel(props: {
   panel: DashboardPanel;
-  /** Instead of the dashboard's own. */
-  title?: string;
+  
   words: Words | undefined;
 }) {
   const { panel } = props;
   const main = worst(panel);
   return (
-    <MeasuredPanel panel={panel} words={props.words} {...(props.title && { title: props.title })}>
+    <MeasuredPanel panel={panel} words={props.words}>
       <div className={styles.figures}>
         <dl>
           {panel.rows.map(({ label, figures: [reading] }) => (
@@ -31,7 +30,7 @@ export function FiguresPanel(props: {
           ))}
         </dl>
         <div className={styles.foot}>
-          <p className={styles.target}>{panel.target && `should be: ${panel.target}`}</p>
+          <p className={styles.target}>{panel.target && `Target: ${panel.target}`}</p>
           {main && (
             <History
               reading={main.reading}

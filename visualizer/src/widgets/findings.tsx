@@ -16,7 +16,7 @@ export function Findings(props: {
     return <Calm {...props} />;
   }
   return (
-    <ul className={styles.line} aria-label="What needs somebody">
+    <ul className={styles.line} aria-label="Threshold breaches">
       {found.map(({ level, title, value, of, panel }) => (
         <li key={title}>
           <a href={`#${anchor(panel)}`} data-level={level}>
@@ -41,10 +41,10 @@ function Calm(props: { topics: readonly Topic[]; calm: string }) {
     <p className={styles.line}>
       <span>
         <Severity level={isEarly ? "none" : "ok"} iconOnly />{" "}
-        <b>{isEarly ? `Too early to tell: metrics come every ${SCRAPE_SECONDS} s.` : props.calm}</b>
+        <b>{isEarly ? `No data yet: metrics are scraped every ${SCRAPE_SECONDS} s.` : props.calm}</b>
       </span>
       {!isEarly && silent.length > 0 && (
-        <span className="dim">Nothing to measure here: {silent.join(", ")}</span>
+        <span className="dim">No data: {silent.join(", ")}</span>
       )}
     </p>
   );

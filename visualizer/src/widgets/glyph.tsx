@@ -9,8 +9,8 @@ const SHAPES: Readonly<Record<MarkKind, { path: string; word: string }>> = {
   fault: { path: "M5 0 6.6 3.4 10 5 6.6 6.6 5 10 3.4 6.6 0 5 3.4 3.4z", word: "fault" },
   alert: { path: "M5 0 10 5 5 10 0 5z", word: "alert" },
   election: { path: "M1 0h1.4v10H1zM2.4 .5h7.4L7.6 3.2l2.2 2.8H2.4z", word: "election" },
-  act: { path: "M5 .5a4.5 4.5 0 1 0 .01 0zM3 5l1.5 1.7L7.2 3.4", word: "act" },
-  claim: { path: "M0 1h10v6H5.5L2.5 9.8V7H0z", word: "claim" },
+  act: { path: "M5 .5a4.5 4.5 0 1 0 .01 0zM3 5l1.5 1.7L7.2 3.4", word: "operator action" },
+  claim: { path: "M0 1h10v6H5.5L2.5 9.8V7H0z", word: "diagnosis" },
 };
 
 /** Worse alerts have more corners, as everywhere on the page. */

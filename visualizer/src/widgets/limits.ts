@@ -39,7 +39,7 @@ export interface Rule {
 
 function beyond(side: Limits["side"], bound: string): string {
   // Less than one of something is none.
-  return side === "below" ? (bound === "1" ? "not" : `below ${bound}`) : `above ${bound}`;
+  return side === "below" ? (bound === "1" ? "at 0" : `below ${bound}`) : `above ${bound}`;
 }
 
 /** The rules by which a panel judges its figures, each once. */

@@ -10,7 +10,7 @@ export function Remark(props: { text: string }) {
         {reason}
         {better !== undefined && (
           <>
-            . Better: <code>{better}</code>
+            . Suggested: <code>{better}</code>
           </>
         )}
       </span>

@@ -95,7 +95,7 @@ function Form(props: { matchers: string; comment: string; close: () => void }) {
       <TextInput
         ref={first}
         size="xs"
-        label="Alerts with"
+        label="Matchers"
         placeholder='severity=warn, instance=~"store-.*"'
         value={matchers}
         error={isTried && typeof read === "string" && read}
@@ -107,7 +107,7 @@ function Form(props: { matchers: string; comment: string; close: () => void }) {
       <div className={styles.pair}>
         <TextInput
           size="xs"
-          label="For"
+          label="Duration"
           data-autofocus
           value={length}
           onChange={(event) => {
@@ -116,7 +116,7 @@ function Form(props: { matchers: string; comment: string; close: () => void }) {
         />
         <TextInput
           size="xs"
-          label="Beginning in"
+          label="Starts in"
           placeholder="now"
           value={delay}
           onChange={(event) => {
@@ -126,14 +126,14 @@ function Form(props: { matchers: string; comment: string; close: () => void }) {
       </div>
       <TextInput
         size="xs"
-        label="Because"
-        placeholder="known, being worked on"
+        label="Comment"
+        placeholder="Known issue, fix in progress"
         value={comment}
         onChange={(event) => {
           setComment(event.currentTarget.value);
         }}
       />
-      <MyName label="Silenced by" />
+      <MyName label="Creator" />
       {order.error && (
         <p role="alert" className={styles.refusal}>
           {order.error.message}
@@ -168,7 +168,7 @@ export function Taken(props: { matchers: readonly Schema<"Matcher">[] }) {
     .map(({ alertname }) => alertname);
   return (
     <p className="dim" aria-live="polite">
-      {names.length === 0 ? "Silences no alert that is on now." : `Silences now: ${counted(names)}`}
+      {names.length === 0 ? "Matches no active alerts." : `Affected alerts: ${counted(names)}`}
     </p>
   );
 }

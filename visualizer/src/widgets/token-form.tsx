@@ -28,7 +28,7 @@ export function TokenForm(props: { holder: Parameters<typeof keepToken>[0] }) {
         }}
       />
       <Button size="xs" type="submit" disabled={token.trim() === ""}>
-        Go on
+        Sign in
       </Button>
     </form>
   );

@@ -33,14 +33,14 @@ export function Trouble(props: { problem: Problem; retry?: () => unknown; childr
 function titleOf(problem: Problem): string {
   switch (problem.status) {
     case 0:
-      return "The server is gone";
+      return "Server unreachable";
     case 401:
-      return "A token is needed";
+      return "Token required";
     case 403:
-      return "This is for the trainer";
+      return "Trainer access required";
     case 404:
-      return "There is no such thing";
+      return "Not found";
     default:
-      return problem.status >= 500 ? "The server has a problem" : "That did not work";
+      return problem.status >= 500 ? "Server error" : "Request failed";
   }
 }

@@ -7,8 +7,8 @@ export function Why(props: { about: string; children: ReactNode }) {
   return (
     <Popover position="bottom-end" withArrow shadow="md" width={320}>
       <Popover.Target>
-        <UnstyledButton className={styles.ask} aria-label={`Why: ${props.about}`}>
-          why?
+        <UnstyledButton className={styles.ask} aria-label={`More info: ${props.about}`}>
+          info
         </UnstyledButton>
       </Popover.Target>
       <Popover.Dropdown className={styles.answer}>{props.children}</Popover.Dropdown>

@@ -13,9 +13,9 @@ export function WorkProgress(props: {
   return (
     <div className={styles.progress}>
       <span>
-        {done} of {of} {what} ...
+        Completed {what}: {done} of {of}
       </span>
-      <Progress value={(100 * done) / of} aria-label={`${what} that are done`} />
+      <Progress value={(100 * done) / of} aria-label={`Completed ${what}`} />
       <Button size="compact-xs" variant="subtle" onClick={props.onStop}>
         Stop
       </Button>

@@ -28,8 +28,8 @@ export function ActiveAlerts(props: {
     <Panel
       title={
         active.length === 0
-          ? "No alert is on"
-          : `${firing} ${firing === 1 ? "fires" : "fire"}, ${active.length - firing} pending` +
+          ? "No active alerts"
+          : `${firing} firing, ${active.length - firing} pending` +
             (silenced > 0 ? `; ${silenced} silenced` : "")
       }
       side={<MyName className={styles.me} />}
@@ -38,7 +38,7 @@ export function ActiveAlerts(props: {
     >
       {active.length === 0 && (
         <p className={styles.none}>
-          All rules below are false. That may also mean that they look at the wrong thing.
+          No rule is pending or firing. Faults that the rules do not cover may still be active.
         </p>
       )}
       <ul>
@@ -93,7 +93,7 @@ function ActiveAlert(props: {
         </p>
       </div>
       <span className={styles.since}>
-        {isFiring ? "fires" : "pending"} since {stopwatch(since, 0)}
+        {isFiring ? "firing" : "pending"} since {stopwatch(since, 0)}
         <span className="dim"> · {duration(Math.floor(at - since))}</span>
         {silence && (
           <p className={styles.silenced} title={silence.comment}>
@@ -103,7 +103,7 @@ function ActiveAlert(props: {
       </span>
       <span className={styles.acts}>
         {holder ? (
-          <span title={`Since ${stopwatch(holder.at)}`}>
+          <span title={`Acknowledged at ${stopwatch(holder.at)}`}>
             <span aria-hidden>✓ </span>
             {holder.by}
           </span>
@@ -136,7 +136,7 @@ function Acknowledge(props: { fingerprint: string | undefined; alertname: string
       size="compact-xs"
       variant="light"
       aria-label={`Acknowledge ${props.alertname}`}
-      title={order.error?.message ?? "Tell the others that you are on it"}
+      title={order.error?.message ?? "Let other responders know that you are handling this alert"}
       {...(order.error ? { color: "red" } : {})}
       loading={order.isPending}
       disabled={props.fingerprint === undefined}

@@ -13,22 +13,22 @@ export function Pager(props: { pages: readonly Schema<"Page">[] }) {
   const pages = props.pages.filter((page) => page.at <= at).toReversed();
   return (
     <Panel
-      title="Pager"
+      title="Notifications"
       side={
         <span className="dim">
-          {pages.length} {pages.length === 1 ? "message" : "messages"}
+          {pages.length} sent
         </span>
       }
       flush
     >
-      {pages.length === 0 && <p className={styles.none}>Nobody was told anything yet.</p>}
+      {pages.length === 0 && <p className={styles.none}>No notifications have been sent.</p>}
       <ol>
         {pages.map((page, i) => (
           <li key={pages.length - i} className={styles.page}>
             <button
               type="button"
               className={styles.last}
-              title="Show everything as it was then"
+              title="Jump to this time"
               onClick={() => {
                 setInstant(page.at);
               }}
@@ -37,7 +37,7 @@ export function Pager(props: { pages: readonly Schema<"Page">[] }) {
             </button>
             <div>
               <span className="dim">to {page.receiver}:</span>{" "}
-              {page.status === "resolved" && <span className="dim">over: </span>}
+              {page.status === "resolved" && <span className="dim">resolved: </span>}
               {counted(page.alerts.map(alertname))}
             </div>
           </li>

@@ -1,3 +1,4 @@
+import { plural } from "../../base/plural";
 import { duration, stopwatch } from "../../base/time";
 import { useInstant } from "../../state/instant";
 import { Panel } from "../../widgets/panel";
@@ -15,11 +16,11 @@ export function RuleList(props: { groups: readonly RuleGroup[]; alerts: readonly
   const silent = rules.filter((rule) => (rule.infos ?? []).length > 0).length;
   return (
     <Panel
-      title={`${rules.length} rules`}
+      title={plural(rules.length, "rule")}
       side={
         silent > 0 && (
           <span className={styles.doubt}>
-            <span aria-hidden>▲</span> {silent} {silent === 1 ? "needs" : "need"} a look
+            <span aria-hidden>▲</span> {silent} with warnings
           </span>
         )
       }
@@ -28,7 +29,7 @@ export function RuleList(props: { groups: readonly RuleGroup[]; alerts: readonly
       <div className={styles.ruleHead} aria-hidden>
         <span />
         <span>Alert</span>
-        <span>Held for</span>
+        <span>For</span>
         <span className={styles.scale}>
           <span>0:00</span>
           <span>{stopwatch(at, 0)}</span>
@@ -91,7 +92,7 @@ function Rule(props: { rule: AlertRule; at: number; episodes: readonly Episode[]
         <button
           type="button"
           className={styles.last}
-          title="Show everything as it was then"
+          title="Jump to this time"
           onClick={() => {
             setInstant(last.from);
           }}

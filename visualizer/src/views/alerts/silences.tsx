@@ -28,7 +28,7 @@ export function Silences(props: { silences: readonly Schema<"Silence">[] }) {
       }
       flush
     >
-      {active.length === 0 && <p className={styles.none}>Everybody hears everything.</p>}
+      {active.length === 0 && <p className={styles.none}>No active silences.</p>}
       <ul>
         {active.map((silence) => (
           <Silence key={silence.id} silence={silence} when={`${left(silence.until - now)} left`}>
@@ -39,19 +39,19 @@ export function Silences(props: { silences: readonly Schema<"Silence">[] }) {
           <Silence
             key={silence.id}
             silence={silence}
-            when={`pending: begins in ${left(silence.from - now)}, for ${duration(silence.until - silence.from)}`}
+            when={`pending: starts in ${left(silence.from - now)}, for ${duration(silence.until - silence.from)}`}
           />
         ))}
       </ul>
       {over.length > 0 && (
         <details className={styles.over}>
-          <summary>{over.length} over</summary>
+          <summary>{over.length} expired</summary>
           <ul>
             {over.map((silence) => (
               <Silence
                 key={silence.id}
                 silence={silence}
-                when={`over since ${stopwatch(silence.until, 0)}`}
+                when={`expired at ${stopwatch(silence.until, 0)}`}
                 isOver
               />
             ))}
@@ -93,10 +93,8 @@ function Silence(props: {
         <Silencing
           matchers={silence.matchers}
           comment={silence.comment}
-          about={`Silence again: ${matchers}`}
-        >
-          Again
-        </Silencing>
+          about={`Recreate silence ${matchers}`}
+        >Recreate</Silencing>
       ) : (
         <End silence={silence.id} about={matchers} />
       )}
@@ -110,15 +108,13 @@ function End(props: { silence: string; about: string }) {
     <Button
       size="compact-xs"
       variant="default"
-      aria-label={`End silence of ${props.about}`}
+      aria-label={`Expire silence ${props.about}`}
       loading={removal.isPending}
-      title={removal.error?.message ?? "Everybody is told of these alerts again"}
+      title={removal.error?.message ?? "Resume notifications for these alerts"}
       {...(removal.error ? { color: "red" } : {})}
       onClick={() => {
         removal.mutate();
       }}
-    >
-      End
-    </Button>
+    >Expire</Button>
   );
 }

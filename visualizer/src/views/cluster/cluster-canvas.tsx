@@ -107,7 +107,7 @@ export function ClusterCanvas(props: {
         ref={still}
         tabIndex={0}
         role="img"
-        aria-label={`Map of the cluster: ${summary(nodes)}. Arrow keys choose a node.`}
+        aria-label={`Cluster map: ${summary(nodes)}. Use the arrow keys to select a node.`}
         onKeyDown={onKeyDown}
         onClick={(event) => {
           const { offsetX, offsetY } = event.nativeEvent;

@@ -58,7 +58,7 @@ export default function ClusterView() {
       <div className={styles.side}>
         <NodeDetails nodes={map.nodes} chosen={chosen} choose={choose} />
         {isTrainer && state !== "over" && (
-          <Panel title={chosen === undefined ? "Break it" : `Break ${chosen}`}>
+          <Panel title={chosen === undefined ? "Inject a fault" : `Inject a fault on ${chosen}`}>
             <Breaking node={chosen} />
           </Panel>
         )}

@@ -133,7 +133,7 @@ function overlap(a: Box, b: Box): boolean {
 function faultText(link: BadLink): string {
   return [
     ...(link.delaySeconds > 0 ? [`+${duration(link.delaySeconds)}`] : []),
-    ...(link.lossRatio > 0 ? [`−${Math.round(link.lossRatio * 1000) / 10} %`] : []),
+    ...(link.lossRatio > 0 ? [`${Math.round(link.lossRatio * 1000) / 10} % loss`] : []),
   ].join(" ");
 }
 

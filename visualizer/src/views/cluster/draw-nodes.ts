@@ -237,10 +237,10 @@ function drawLeader(canvas: Canvas, box: Box, inks: Inks): void {
 function cardText(node: Machine, isCutOff: boolean): string {
   const term = `term ${node.consensus?.term ?? 0}`;
   if (isLeader(node)) {
-    return isCutOff ? `${term} · cut off` : term;
+    return isCutOff ? `${term} · partitioned` : term;
   }
   if (isCutOff && !node.quarantined) {
-    return node.consensus ? "cut off · read-only" : "cut off";
+    return node.consensus ? "partitioned · read-only" : "partitioned";
   }
   return stateText(node);
 }
@@ -248,7 +248,7 @@ function cardText(node: Machine, isCutOff: boolean): string {
 /** What a node is doing, in two or three words. */
 export function stateText(node: Machine): string {
   if (node.quarantined) {
-    return "in quarantine";
+    return "quarantined";
   }
   if (node.status !== "running") {
     return node.status;

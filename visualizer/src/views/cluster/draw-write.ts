@@ -55,7 +55,7 @@ export function drawWrite(
       canvas.fillStyle = inks.accent;
       canvas.fillRect(x - 6, y - 6, 12, 12);
     } else if (stage === "answer") {
-      mark(canvas, box, inks.accent, "has it", false, inks);
+      mark(canvas, box, inks.accent, "received", false, inks);
       curve(canvas, back);
       if (copy.heard !== null) {
         const { x, y } = along(back, share(at, copy.arrived, copy.heard));
@@ -67,14 +67,14 @@ export function drawWrite(
         canvas.stroke();
       }
     } else if (stage === "counted") {
-      mark(canvas, box, inks.ok, "✓ in time", isSafe, inks);
+      mark(canvas, box, inks.ok, "✓ acked", isSafe, inks);
     } else {
       mark(canvas, box, inks.warn, "late", false, inks);
     }
   }
   const box = layout.nodes.get(write.coordinator);
   if (box) {
-    const text = isSafe ? "✓ quorum" : write.quorum === null ? "no quorum" : "writes";
+    const text = isSafe ? "✓ quorum" : write.quorum === null ? "no quorum" : "writing";
     const ink = isSafe ? inks.ok : write.quorum === null ? inks.alert : inks.accent;
     mark(canvas, box, ink, text, isSafe, inks);
   }

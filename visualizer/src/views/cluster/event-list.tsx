@@ -23,13 +23,13 @@ export function EventList(props: { node: string | undefined }) {
   );
   return (
     <Panel
-      title="What happened"
+      title="Events"
       side={<span className="dim">{props.node ?? "all nodes"}</span>}
       flush
       className={styles.events}
     >
       {problem && <p className={styles.none}>{problem.message}</p>}
-      {shown.length === 0 && !problem && <p className={styles.none}>Nothing yet.</p>}
+      {shown.length === 0 && !problem && <p className={styles.none}>No events yet.</p>}
       {/* With the focus here, arrow keys scroll. */}
       <ol tabIndex={0}>
         {shown.map(({ event, count, until }) => (
@@ -39,7 +39,7 @@ export function EventList(props: { node: string | undefined }) {
             {count > 1 && (
               <span
                 className={until < (at ?? clock.virtualSeconds) - PAUSE_SECONDS ? "dim" : undefined}
-                title={`As many until ${stopwatch(until)}`}
+                title={`Repeated until ${stopwatch(until)}`}
               >
                 ×{count.toLocaleString("en")}
               </span>

@@ -1,3 +1,4 @@
+import { plural } from "../../base/plural";
 import type { Machine } from "./cluster-map";
 import { seriesColour } from "../../base/palette";
 import styles from "./cluster.module.css";
@@ -40,17 +41,17 @@ export function Legend(props: {
           {role}
         </li>
       ))}
-      {apart.size > 0 && <li className={styles.apart}>cut off from the majority</li>}
+      {apart.size > 0 && <li className={styles.apart}>partitioned from the majority</li>}
       {worthDrawing(misses, apart, chosen).length > 0 && (
         <li className={styles.misses}>
-          <Line dashes="3 2" /> believes gone
+          <Line dashes="3 2" /> peer unreachable
         </li>
       )}
       {network.links.length > 0 && (
         <li className={styles.truth}>
-          <Line /> {network.links.length} bad links
+          <Line /> {plural(network.links.length, "faulty link")}
           {worthDrawing(network.links, apart, chosen).length === 0 &&
-            ": choose a node to see its own"}
+            ": select a node to see its links"}
         </li>
       )}
       {network.channels.map(

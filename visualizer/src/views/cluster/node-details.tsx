@@ -20,7 +20,7 @@ export function NodeDetails(props: {
         <NativeSelect
           size="xs"
           className={styles.select}
-          aria-label="Chosen node"
+          aria-label="Selected node"
           value={node?.name ?? ""}
           onChange={(event) => {
             props.choose(event.currentTarget.value || undefined);
@@ -32,7 +32,7 @@ export function NodeDetails(props: {
         />
       }
     >
-      {node ? <About node={node} /> : <p className="dim">Choose one on the map or here.</p>}
+      {node ? <About node={node} /> : <p className="dim">Select a node on the map or from the list.</p>}
     </Panel>
   );
 }
@@ -52,14 +52,14 @@ function About(props: { node: Machine }) {
           <Fact name="Consensus">
             {consensus.role}, term {consensus.term}
           </Fact>
-          <Fact name="Leader, as it knows">{consensus.leader ?? "none"}</Fact>
-          <Fact name="Committed up to">{consensus.commitIndex.toLocaleString("en")}</Fact>
+          <Fact name="Known leader">{consensus.leader ?? "none"}</Fact>
+          <Fact name="Commit index">{consensus.commitIndex.toLocaleString("en")}</Fact>
         </>
       )}
-      <Fact name="Clock">{offset(node.clockOffsetSeconds)}</Fact>
-      <Fact name="Queue">{duration(node.queueSeconds)}</Fact>
-      {node.cordoned && <Fact name="Cordoned">takes no new work</Fact>}
-      <Fact name="Believes gone">{node.misses.join(", ") || "nobody"}</Fact>
+      <Fact name="Clock offset">{offset(node.clockOffsetSeconds)}</Fact>
+      <Fact name="Queue delay">{duration(node.queueSeconds)}</Fact>
+      {node.cordoned && <Fact name="Cordoned">accepts no new work</Fact>}
+      <Fact name="Unreachable peers">{node.misses.join(", ") || "none"}</Fact>
     </Facts>
   );
 }

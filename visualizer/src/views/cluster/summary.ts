@@ -10,10 +10,10 @@ export function summary(nodes: readonly Machine[]): string {
   const parts = [nodes.length === 1 ? "1 node" : `${nodes.length} nodes`];
   if (leaders.length > 0) {
     parts.push(
-      leaders.map((node) => `${node.name} leads term ${node.consensus?.term ?? 0}`).join(", "),
+      leaders.map((node) => `leader ${node.name} (term ${node.consensus?.term ?? 0})`).join(", "),
     );
   } else if (hasVoters) {
-    parts.push("nobody leads");
+    parts.push("no leader");
   }
   for (const status of ["down", "paused", "booting"] as const) {
     const count = nodes.filter((node) => node.status === status).length;
@@ -23,14 +23,14 @@ export function summary(nodes: readonly Machine[]): string {
   }
   const quarantined = nodes.filter((node) => node.quarantined).length;
   if (quarantined > 0) {
-    parts.push(`${quarantined} in quarantine`);
+    parts.push(`${quarantined} quarantined`);
   }
   const apart = cutOff(nodes).size;
   const misses = new Set(nodes.flatMap((node) => node.misses)).size;
   if (apart > 0) {
-    parts.push(`${apart} cut off`);
+    parts.push(`${apart} partitioned`);
   } else if (misses > 0) {
-    parts.push(`${misses} missed by others`);
+    parts.push(`${misses} unreachable from peers`);
   }
   return parts.join(" · ");
 }

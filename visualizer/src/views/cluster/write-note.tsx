@@ -7,19 +7,19 @@ export function WriteNote(props: { write: Write }) {
   return (
     <div className={styles.write}>
       <p>
-        <span className="dim">A write, slowed down:</span> <b>{write.coordinator}</b> writes{" "}
+        <span className="dim">Write in slow motion:</span> <b>{write.coordinator}</b> writes{" "}
         <code>{write.what}</code>; {tellWrite(write)}.
       </p>
       <p className="dim">
         <svg viewBox="0 0 10 10" width={10} height={10} aria-hidden>
           <path d="M0 0h10v10H0z" fill="var(--accent)" />
         </svg>{" "}
-        copy to a replica{" "}
+        replication request{" "}
         <svg viewBox="0 0 10 10" width={10} height={10} aria-hidden>
           <circle cx={5} cy={5} r={3.5} fill="none" stroke="var(--accent)" strokeWidth={2.5} />
         </svg>{" "}
-        its answer <b className={styles.made}>✓ in time</b> made the quorum: the write is safe{" "}
-        <b className={styles.late}>late</b> has it too, but nobody waited for it
+        acknowledgment <b className={styles.made}>✓ acked</b> counted toward the quorum{" "}
+        <b className={styles.late}>late</b> acked after the quorum
       </p>
     </div>
   );

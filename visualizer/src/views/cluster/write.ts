@@ -73,7 +73,7 @@ export function nextWrite(
 export function tellWrite(write: Write): string {
   const { begun, quorum, copies } = write;
   if (quorum === null) {
-    return "too few replicas answered, and the client was told so";
+    return "no quorum was reached, and the client received an error";
   }
   const names = (chosen: readonly Copy[]) => chosen.map(({ to }) => to).join(", ");
   const end = endOf(write);
@@ -81,11 +81,11 @@ export function tellWrite(write: Write): string {
   const late = copies.filter((copy) => stageOf(copy, write, end) === "late");
   const missing = copies.filter(({ heard }) => heard === null);
   return [
-    `safe after ${duration(quorum - begun)}` +
-      (counted.length > 0 ? `, when ${names(counted)} had it too` : ""),
+    `quorum after ${duration(quorum - begun)}` +
+      (counted.length > 0 ? `, acked by ${names(counted)}` : ""),
     ...(late.length > 0
-      ? [`${names(late)} came ${late.length > 1 ? "up to " : ""}${duration(end - quorum)} later`]
+      ? [`${names(late)} acked ${late.length > 1 ? "up to " : ""}${duration(end - quorum)} later`]
       : []),
-    ...(missing.length > 0 ? [`no answer yet from ${names(missing)}`] : []),
+    ...(missing.length > 0 ? [`no ack yet from ${names(missing)}`] : []),
   ].join("; ");
 }

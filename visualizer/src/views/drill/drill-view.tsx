@@ -47,7 +47,7 @@ function Drill(props: { isOver: boolean }) {
       <Sayings />
       <Panel
         title="Terminal"
-        side={<span className="dim">nothing runs on your machine; help lists the tools</span>}
+        side={<span className="dim">Simulated shell. Type help to list the commands.</span>}
         className={styles.shell}
         flush
       >
@@ -62,7 +62,7 @@ function Drill(props: { isOver: boolean }) {
       >
         <Tabs.List>
           {isTrainer && <Tabs.Tab value="trainer">Trainer</Tabs.Tab>}
-          {!isTrainer && props.isOver && <Tabs.Tab value="medals">Medals</Tabs.Tab>}
+          {!isTrainer && props.isOver && <Tabs.Tab value="medals">Score</Tabs.Tab>}
           <Tabs.Tab value="runbook">Runbook</Tabs.Tab>
           <Tabs.Tab value="handbook">Handbook</Tabs.Tab>
         </Tabs.List>

@@ -10,7 +10,7 @@ export function handbookPage(document: string): HandbookPage {
   page.querySelectorAll("pre.type").forEach((block) => {
     const button = page.createElement("button");
     button.type = "button";
-    button.title = "Puts it into the terminal, where you can change it";
+    button.title = "Paste into the terminal without running";
     button.append(...block.childNodes);
     block.replaceWith(button);
   });

@@ -34,7 +34,7 @@ export function Medals() {
     return error ? (
       <Trouble problem={error} retry={refetch} />
     ) : (
-      <p className="dim">Scoring: the drill is lived through once more.</p>
+      <p className="dim">Replaying the drill to score it…</p>
     );
   }
   if (score.faults.length === 0 && !isOver) {
@@ -43,26 +43,26 @@ export function Medals() {
   return (
     <section>
       <h2>
-        {isOver ? "The drill" : "If it ended now"}: <Medal medal={score.medal} />
+        {isOver ? "Final score" : "Score so far"}: <Medal medal={score.medal} />
       </h2>
       {score.faults.map((fault) => (
         <div key={fault.entry} className={styles.fault}>
           <p>
-            <b>{fault.class}</b> at {fault.nodes?.length ? fault.nodes.join(", ") : "all"} since{" "}
+            <b>{fault.class}</b> on {fault.nodes?.length ? fault.nodes.join(", ") : "all nodes"} since{" "}
             {stopwatch(fault.began ?? 0, 0)}
           </p>
-          <Mark what="found" mark={fault.detection} />
-          <Mark what="mended" mark={fault.resolution} />
+          <Mark what="detection" mark={fault.detection} />
+          <Mark what="resolution" mark={fault.resolution} />
         </div>
       ))}
-      <Mark what="calm" mark={score.calm} />
-      <Mark what="data kept" mark={score.dataLoss} />
+      <Mark what="diagnoses" mark={score.calm} />
+      <Mark what="data loss" mark={score.dataLoss} />
       {score.claims.length > 0 && (
-        <ol className={styles.heard} aria-label="Claims">
+        <ol className={styles.heard} aria-label="Diagnoses">
           {score.claims.map((claim) => (
             <li key={`${claim.at} ${claim.who}`}>
               <time>{stopwatch(claim.at ?? 0, 0)}</time> {claim.who}: {claim.claim}{" "}
-              <b>{claim.right ? "right" : "wrong"}</b>
+              <b>{claim.right ? "correct" : "incorrect"}</b>
             </li>
           ))}
         </ol>

@@ -39,7 +39,7 @@ export function Pager(props: { help: (alert: string) => void }) {
             />
             <b>{each.name}</b>
             <Summary of={each} />
-            <span className="dim" title={`The page went out at ${stopwatch(each.at, 0)}`}>
+            <span className="dim" title={`Paged at ${stopwatch(each.at, 0)}`}>
               {since(each.at)} ago
             </span>
             <button
@@ -49,9 +49,9 @@ export function Pager(props: { help: (alert: string) => void }) {
                 props.help(each.name);
               }}
             >
-              What to do
+              Open runbook
             </button>
-            {each.by === undefined ? <Take paging={each} /> : <span>{each.by} takes it</span>}
+            {each.by === undefined ? <Take paging={each} /> : <span>acknowledged by {each.by}</span>}
             {each.silence ? (
               <span className="dim" title={each.silence.comment}>
                 silenced by {each.silence.createdBy},{" "}
@@ -71,22 +71,22 @@ export function Pager(props: { help: (alert: string) => void }) {
       {pager && paging?.length === 0 && (
         <span className="dim">
           {isOver
-            ? "The run is over."
+            ? "The run has ended."
             : pager.last === undefined
-              ? "Nobody was paged yet."
-              : `Nothing pages now. The last page was ${since(pager.last)} ago.`}
+              ? "No pages yet."
+              : `No active pages. The last page was ${since(pager.last)} ago.`}
         </span>
       )}
       <button
         type="button"
         className={styles.link}
         aria-pressed={sound}
-        title="s"
+        title="Shortcut: s"
         onClick={() => {
           setSound(!sound);
         }}
       >
-        {sound ? "Sound is on" : "Sound is off"}
+        {sound ? "Sound: on" : "Sound: off"}
       </button>
     </section>
   );

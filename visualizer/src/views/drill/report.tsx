@@ -23,9 +23,9 @@ export function Report() {
           report.mutate();
         }}
       >
-        Read the report
+        Open debrief
       </Button>{" "}
-      <span className="dim">one timeline, and what each act was worth</span>
+      <span className="dim">incident timeline and the impact of each action</span>
       {report.error && <span role="alert"> {report.error.message}</span>}
       {report.data !== undefined && <Reader page={report.data} close={report.reset} />}
     </p>
@@ -39,7 +39,7 @@ function Reader(props: { page: string; close: () => void }) {
     dialog.current?.showModal();
   }, []);
   return (
-    <dialog ref={dialog} className={styles.report} aria-label="Report" onClose={props.close}>
+    <dialog ref={dialog} className={styles.report} aria-label="Debrief" onClose={props.close}>
       <header>
         <Button
           size="xs"
@@ -61,7 +61,7 @@ function Reader(props: { page: string; close: () => void }) {
         </Button>
       </header>
       <iframe
-        title="Report"
+        title="Debrief"
         sandbox=""
         srcDoc={props.page.replace("<style>", `<style nonce="${styleNonce()}">`)}
       />

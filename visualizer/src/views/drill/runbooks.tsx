@@ -41,7 +41,7 @@ export function Runbooks(props: { read: (page: string) => void; type: (line: str
   if (name === undefined) {
     return (
       <>
-        <p>No alert asks for a runbook. What do you see?</p>
+        <p>No firing alert links to a runbook. Select one by symptom:</p>
         <Symptoms of={data.runbooks} choose={setChosen} />
       </>
     );
@@ -60,7 +60,7 @@ export function Runbooks(props: { read: (page: string) => void; type: (line: str
       <Checklist key={name} name={name} {...props} />
       {others.length > 0 && (
         <>
-          <p>Alerts also point to:</p>
+          <p>Runbooks for other firing alerts:</p>
           <Symptoms of={others} choose={setChosen} />
         </>
       )}
@@ -109,7 +109,7 @@ function Checklist(props: {
         ))}
       </ol>
       <p className="dim">
-        {data.contact && `Who knows more: ${data.contact}, then ${data.escalation}. `}
+        {data.contact && `Contact: ${data.contact}. Escalation: ${data.escalation}. `}
         {alert && (
           <button
             type="button"
@@ -129,9 +129,9 @@ function Checklist(props: {
 /** Each state has a sign of its own, and is read aloud. */
 const SIGNS: Readonly<Record<Step["state"], { sign: string; word: string }>> = {
   done: { sign: "✓", word: "done" },
-  begun: { sign: "~", word: "done, and not yet seen to work" },
+  begun: { sign: "~", word: "applied, not yet verified" },
   next: { sign: "▸", word: "next" },
-  open: { sign: "", word: "later" },
+  open: { sign: "", word: "to do" },
   "not-needed": { sign: "–", word: "not needed" },
 };
 
@@ -160,7 +160,7 @@ function Line(props: { runbook: string; step: Step; type: (line: string) => void
               <button
                 type="button"
                 className={styles.command}
-                title="Puts it into the terminal, where you can change it"
+                title="Paste into the terminal without running"
                 onClick={() => {
                   props.type(step.run);
                 }}
@@ -201,8 +201,6 @@ function Tick(props: { runbook: string; step: number }) {
       onClick={() => {
         tick.mutate();
       }}
-    >
-      Done
-    </Button>
+    >Mark done</Button>
   );
 }

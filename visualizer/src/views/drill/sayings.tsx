@@ -23,11 +23,11 @@ export function Sayings() {
   const who = name.trim() ? { who: name.trim() } : {};
   return (
     <Panel
-      title={isOver ? "What was said" : "What is wrong?"}
+      title={isOver ? "Diagnoses and hints" : "Diagnosis"}
       side={
         !isOver && (
           <span className="dim">
-            A wrong answer costs 30 s; hints cost 30 s, then 1 and 2 minutes.
+            Time penalties: 30s per incorrect diagnosis; 30s, 1m and 2m for hints.
           </span>
         )
       }
@@ -40,7 +40,7 @@ export function Sayings() {
             size="xs"
             variant="default"
             loading={hint.isPending}
-            title="Tells first where to look, then what it is, then which nodes"
+            title="Successive hints reveal where to look, the fault type and the affected nodes"
             onClick={() => {
               hint.mutate(who);
             }}
@@ -51,7 +51,7 @@ export function Sayings() {
         </div>
       )}
       {hint.error && <p role="alert">{hint.error.message}</p>}
-      {isOver && said?.claims.length === 0 && <p className="dim">Nobody made a claim.</p>}
+      {isOver && said?.claims.length === 0 && <p className="dim">No diagnosis was submitted.</p>}
       {said && <Heard said={said} />}
     </Panel>
   );
@@ -83,8 +83,8 @@ function Claim(props: { who: { who?: string } }) {
         size="xs"
         searchable
         selectFirstOptionOnChange
-        aria-label="What is wrong"
-        placeholder="What"
+        aria-label="Fault type"
+        placeholder="Fault type"
         className={styles.what ?? ""}
         comboboxProps={{ width: 320, position: "bottom-start" }}
         data={Object.keys(CLASSES)}
@@ -102,11 +102,11 @@ function Claim(props: { who: { who?: string } }) {
           size="xs"
           searchable
           selectFirstOptionOnChange
-          aria-label="Which nodes"
-          placeholder={where.length === 0 ? "Which nodes" : ""}
+          aria-label="Affected nodes"
+          placeholder={where.length === 0 ? "Affected nodes" : ""}
           className={styles.where ?? ""}
           data={[
-            { group: "All of a kind", items: [...new Set(nodes.map((node) => node.role))] },
+            { group: "Roles", items: [...new Set(nodes.map((node) => node.role))] },
             { group: "Nodes", items: nodes.map((node) => node.name) },
           ]}
           value={where}
@@ -114,7 +114,7 @@ function Claim(props: { who: { who?: string } }) {
         />
       )}
       <Button size="xs" type="submit" disabled={what === null} loading={claim.isPending}>
-        Say so
+        Submit diagnosis
       </Button>
       {claim.error && <p role="alert">{claim.error.message}</p>}
     </form>
@@ -128,7 +128,7 @@ function Heard(props: { said: Said }) {
     ...props.said.hints.map(({ at, hint }) => ({ at, text: `Hint: ${hint}` })),
   ].sort((a, b) => b.at - a.at);
   return (
-    <ol className={styles.heard} aria-live="polite" aria-label="What was said">
+    <ol className={styles.heard} aria-live="polite" aria-label="Diagnoses and hints">
       {lines.map(({ at, text }) => (
         <li key={`${at} ${text}`}>
           <time>{stopwatch(at, 0)}</time> {text}

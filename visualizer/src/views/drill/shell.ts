@@ -114,7 +114,7 @@ function openShell(id: string, details: Details): Shell {
         return;
       }
       const { status, message } = failure as Problem;
-      complain(status === 0 ? `${message} Send the line again when it is back.` : message);
+      complain(status === 0 ? `${message} Retry the command when it is available.` : message);
     }
     running = undefined;
     beginLine();

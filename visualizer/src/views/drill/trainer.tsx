@@ -18,7 +18,7 @@ export function Trainer() {
       <Medals />
       {state !== "over" && (
         <section>
-          <h2>Break something more</h2>
+          <h2>Inject another fault</h2>
           <Breaking />
         </section>
       )}
@@ -38,15 +38,15 @@ function Invitation() {
       {link && (
         <>
           <p>
-            Whoever is on call opens this link. It shows no truth.{" "}
+            Send this link to the trainees. It hides the injected faults.{" "}
             <a href={link} target="_blank" rel="noreferrer">
-              Try it yourself
+              Open as trainee
             </a>
           </p>
           <TextInput
             size="xs"
             readOnly
-            aria-label="The link for whoever is on call"
+            aria-label="Trainee link"
             value={link}
             rightSectionWidth={64}
             rightSection={
@@ -64,7 +64,7 @@ function Invitation() {
             order({ action: "resume" });
           }}
         >
-          {clock.virtualSeconds === 0 ? "Begin: let time pass" : "Go on"}
+          {clock.virtualSeconds === 0 ? "Start drill" : "Resume"}
         </Button>
       )}
     </section>

@@ -9,8 +9,8 @@ export function Truth() {
   const deeds = deedsOf(happenings);
   return (
     <section>
-      <h2>What really goes on</h2>
-      {deeds.length === 0 && <p className="dim">Nothing was broken yet.</p>}
+      <h2>Faults and operator actions</h2>
+      {deeds.length === 0 && <p className="dim">No faults have been injected yet.</p>}
       <ol className={styles.deeds}>
         {deeds.map((deed) => (
           <li key={deed.id} className={deed.until === undefined ? undefined : "dim"}>
@@ -22,14 +22,14 @@ export function Truth() {
           </li>
         ))}
       </ol>
-      {hasGap && <p className="dim">What is older is only among the medals.</p>}
+      {hasGap && <p className="dim">Older faults are listed only in the score.</p>}
     </section>
   );
 }
 
 function outcome({ until, refused }: Deed): string {
   if (refused !== undefined) {
-    return `, refused: ${refused}`;
+    return `, rejected: ${refused}`;
   }
   return until === undefined ? "" : `, until ${stopwatch(until, 0)}`;
 }

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { keepWrittenScenario, writtenScenario } from "../../state/written-scenario";
 
 const BEGINNING = `name: my-scenario
-description: What it rehearses, and why.
+description: Describe the failure that this scenario tests.
 duration: 5m
 
 topology:

@@ -71,12 +71,12 @@ export default function EditorView() {
         />
       </Panel>
       <Panel
-        title={checked?.outline ? "What will happen" : "What is wrong"}
+        title={checked?.outline ? "Preview" : "Errors"}
         side={
           <div className={styles.start}>
             <Checkbox
               size="xs"
-              label="as a drill"
+              label="Drill mode"
               checked={isDrill}
               onChange={(event) => {
                 setIsDrill(event.currentTarget.checked);
@@ -85,7 +85,7 @@ export default function EditorView() {
             <Button
               size="compact-sm"
               variant="default"
-              title="Does it keep what it promises, however chance falls?"
+              title="Check the scenario's expectations across multiple seeds"
               disabled={!checked?.outline}
               loading={sweep.isPending}
               onClick={() => {
@@ -123,7 +123,7 @@ export default function EditorView() {
 function Help() {
   return (
     <span className="dim">
-      <kbd>Ctrl</kbd> <kbd>Space</kbd> completes
+      <kbd>Ctrl</kbd> <kbd>Space</kbd> to autocomplete
     </span>
   );
 }
@@ -176,7 +176,7 @@ function Replacement(props: {
   }
   return (
     <div role="alert" className={styles.question}>
-      <p>{error ? error.message : `Replace what you have written by ${name}?`}</p>
+      <p>{error ? error.message : `Replace your draft with ${name}?`}</p>
       {data !== undefined && (
         <Button
           size="compact-xs"
@@ -194,7 +194,7 @@ function Replacement(props: {
           onDone(undefined);
         }}
       >
-        Keep mine
+        Keep draft
       </Button>
     </div>
   );

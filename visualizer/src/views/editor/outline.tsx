@@ -1,5 +1,6 @@
 import { useElementSize } from "@mantine/hooks";
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
 import { duration, stopwatch } from "../../base/time";
 import { ticks, timeScale } from "../../base/time-scale";
 import styles from "./editor.module.css";
@@ -15,13 +16,13 @@ export function Outline(props: { outline: Schema<"ScenarioOutline"> }) {
   return (
     <div className={styles.outline}>
       <p>
-        <b>{name}</b> lasts {duration(durationSeconds)}, with{" "}
+        <b>{name}</b> runs for {duration(durationSeconds)}. Nodes:{" "}
         {Object.entries(nodes)
           .map(([role, count]) => `${count} ${role}`)
           .join(", ")}
-        . {expectations === 0 ? "It expects nothing, and so it cannot fail." : null}
+        . {expectations === 0 ? "It defines no expectations." : null}
         {expectations > 0 &&
-          `It expects ${expectations} ${expectations === 1 ? "thing" : "things"}.`}
+          `It checks ${plural(expectations, "expectation")}.`}
       </p>
       <div ref={box} className={styles.axis} aria-hidden>
         {ticks(scale.span, width / LABEL_WIDTH)
@@ -32,7 +33,7 @@ export function Outline(props: { outline: Schema<"ScenarioOutline"> }) {
             </span>
           ))}
       </div>
-      {faults.length === 0 && <p className="dim">Nothing goes wrong in it.</p>}
+      {faults.length === 0 && <p className="dim">No faults are scheduled.</p>}
       <ol>
         {faults.map((fault, i) => (
           <li key={i}>
@@ -61,6 +62,6 @@ function when(fault: Schema<"ScenarioOutline">["faults"][number]): string {
       ? `at ${stopwatch(atSeconds, 0)}`
       : `between ${stopwatch(atSeconds, 0)} and ${stopwatch(latestSeconds, 0)}`,
     ...(forSeconds === undefined ? [] : [`for ${duration(forSeconds)}`]),
-    ...(everySeconds === undefined ? [] : [`again every ${duration(everySeconds)}`]),
+    ...(everySeconds === undefined ? [] : [`repeating every ${duration(everySeconds)}`]),
   ].join(", ");
 }

@@ -55,7 +55,7 @@ export default function EventPage(props: { kinds: ReactNode }) {
           size="xs"
           type="search"
           aria-label="Search events"
-          placeholder="Words, such as: leader term"
+          placeholder="Filter by keywords, such as leader term"
           rightSection={<kbd>/</kbd>}
           value={filter.text}
           onChange={(event) => {
@@ -71,7 +71,7 @@ export default function EventPage(props: { kinds: ReactNode }) {
           }}
           data={[
             { value: "", label: "all levels" },
-            ...LEVELS.slice(1).map((level) => ({ value: level, label: `${level} and worse` })),
+            ...LEVELS.slice(1).map((level) => ({ value: level, label: `${level} and above` })),
           ]}
         />
         <NativeSelect
@@ -90,12 +90,12 @@ export default function EventPage(props: { kinds: ReactNode }) {
           <Button
             size="compact-xs"
             variant="subtle"
-            title="SQL reads the whole record, and every single line"
+            title="Query the complete log, without grouping repeated lines"
             onClick={() => {
               ask(asSql(filter), "sql");
             }}
           >
-            {hasGap ? "Older ones are in SQL" : "The same in SQL"}
+            {hasGap ? "Query older events in SQL" : "Open in SQL"}
           </Button>
         }
         flush
@@ -103,7 +103,7 @@ export default function EventPage(props: { kinds: ReactNode }) {
       >
         {problem && <p role="alert">{problem.message}</p>}
         {found.length === 0 ? (
-          <Empty title={happenings.length === 0 ? "Nothing was heard yet" : "Nothing matches"} />
+          <Empty title={happenings.length === 0 ? "No events yet" : "No matching events"} />
         ) : (
           <Log happenings={found} />
         )}
@@ -145,7 +145,7 @@ function Log(props: { happenings: readonly Happening[] }) {
             <li key={event.id} className={styles.event}>
               <button
                 type="button"
-                title="Show everything as it was then"
+                title="Jump to this time"
                 aria-current={event.at === at ? "time" : undefined}
                 onClick={() => {
                   setAt(event.at);
@@ -155,7 +155,7 @@ function Log(props: { happenings: readonly Happening[] }) {
               </button>
               <EventText event={event} />
               {count > 1 && (
-                <span className="dim" title={`As many until ${stopwatch(until)}`}>
+                <span className="dim" title={`Repeated until ${stopwatch(until)}`}>
                   ×{count.toLocaleString("en")}
                 </span>
               )}
@@ -171,7 +171,7 @@ function Log(props: { happenings: readonly Happening[] }) {
             setHeld(undefined);
           }}
         >
-          Follow again
+          Resume live tail
         </Button>
       )}
     </div>

@@ -5,32 +5,32 @@ export interface Example {
 
 /** Those of the operations pages to the letter: a rehearsal shows which of them stay silent, and why. */
 export const PROMQL_EXAMPLES: readonly Example[] = [
-  { about: "Who answers its scraper", query: "sum by (job) (up)" },
-  { about: "Clocks that are off", query: "abs(node_ntp_offset_seconds) > 0.2" },
+  { about: "Targets up, by job", query: "sum by (job) (up)" },
+  { about: "Clock offsets above 200 ms", query: "abs(node_ntp_offset_seconds) > 0.2" },
   {
-    about: "Split brain, as printed",
+    about: "Split brain (known defect)",
     query: 'count(count by (partition_id) (\n  up{job="etcd"} == 1\n)) > 1',
   },
-  { about: "Conflicts, as printed", query: "rate(conflicts_total[5m]) > 100" },
+  { about: "Conflicts (known defect)", query: "rate(conflicts_total[5m]) > 100" },
   {
-    about: "Latency of the slowest hundredth",
+    about: "p99 request latency",
     query: `histogram_quantile(0.99,
   sum(rate(http_request_duration_seconds_bucket[5m]))
   by (le, service, destination)
 )`,
   },
   {
-    about: "Lost messages, as printed",
+    about: "Message loss (known defect)",
     query: `rate(messages_sent_total[5m]) - rate(messages_received_total[5m])
 / rate(messages_sent_total[5m])`,
   },
   {
-    about: "Retries against the last hour, as printed",
+    about: "Retry rate vs. the last hour (known defect)",
     query: `(rate(requests_total{retry="true"}[1m]) / rate(requests_total[1m]))
 / (rate(requests_total{retry="true"}[1h]) / rate(requests_total[1h]))`,
   },
   {
-    about: "Load against five minutes ago",
+    about: "Load vs. five minutes ago",
     query: `sum(rate(requests_total[1m])) by (layer)
 / sum(rate(requests_total[1m] offset 5m)) by (layer)`,
   },
@@ -39,7 +39,7 @@ export const PROMQL_EXAMPLES: readonly Example[] = [
 /** Each stands in docs/sql.md as well, where it is run. */
 export const SQL_EXAMPLES: readonly Example[] = [
   {
-    about: "Entities that were written more than once",
+    about: "Entities with multiple versions",
     query: `-- 1. Conflict Detection
 WITH conflict_pairs AS (
     SELECT entity_id,
@@ -56,7 +56,7 @@ SELECT COUNT(*) as conflicts,
 FROM conflict_pairs;`,
   },
   {
-    about: "What really clashed",
+    about: "Actual write conflicts",
     query: `SELECT count(DISTINCT entity_id) AS entities,
        count(*) FILTER (resolved_at IS NULL) AS versions_left
 FROM conflicts;`,
@@ -76,7 +76,7 @@ GROUP BY replica_region
 ORDER BY max_lag_ms DESC;`,
   },
   {
-    about: "Versions that run, as printed",
+    about: "Version skew (known defect)",
     query: `-- 3. Version Skew Detection
 SELECT
     app_version,
@@ -89,20 +89,20 @@ GROUP BY app_version
 HAVING COUNT(DISTINCT app_version) > 1;`,
   },
   {
-    about: "The worst clock of a day",
+    about: "Maximum clock skew in 24 hours",
     query: `-- Query 1: Max clock skew
 SELECT MAX(abs(offset_ms)) FROM ntp_metrics
 WHERE time > NOW() - INTERVAL '24 hours';`,
   },
   {
-    about: "Time-outs that were tried again",
+    about: "Timeout-retry loops",
     query: `-- Query 2: Timeout loops
 SELECT COUNT(*) FROM requests
 WHERE status = 'timeout' AND retry_count > 0
 AND time > NOW() - INTERVAL '24 hours';`,
   },
   {
-    about: "Written in several places at once",
+    about: "Concurrent writes",
     query: `-- Query 3: Concurrent writes
 SELECT entity_id, COUNT(DISTINCT node_id)
 FROM writes
@@ -111,12 +111,12 @@ GROUP BY entity_id, DATE_TRUNC('second', timestamp)
 HAVING COUNT(DISTINCT node_id) > 1;`,
   },
   {
-    about: "How far each member has committed",
+    about: "Commit index by member",
     query: `-- Find divergence point
 SELECT MAX(committed_index) FROM raft_log GROUP BY node_id;`,
   },
   {
-    about: "Who led, and who says so",
+    about: "Leader elections",
     query: `SELECT time, node_id, message
 FROM events
 WHERE kind = 'role-changed' AND fields->>'role' = 'leader'

@@ -23,7 +23,7 @@ export default function ExploreView() {
   const kinds = (
     <SegmentedControl
       size="xs"
-      aria-label="What to ask"
+      aria-label="Query type"
       data={[...KINDS]}
       value={kind}
       onChange={(next) => {

@@ -10,7 +10,7 @@ export function Notes(props: {
   return (
     props.notes.length > 0 && (
       <section className={styles.notes} role="status">
-        <h2>{props.hasAnswer ? "It may not mean what it seems to" : "Why nothing is found"}</h2>
+        <h2>{props.hasAnswer ? "Query warnings" : "Why the result is empty"}</h2>
         {props.notes.map((note) => (
           <Remark key={note} text={note} />
         ))}

@@ -126,12 +126,12 @@ function Graph(props: { table: SeriesTable }) {
     <div className={styles.graph}>
       {series.length > MOST_LINES && (
         <p className="dim">
-          Shows the first {MOST_LINES} of {series.length}. Sum them up, or see the table.
+          Showing the first {MOST_LINES} of {series.length} series. Aggregate them or switch to the table.
         </p>
       )}
       <div className={styles.plot}>
         <TimeSeries
-          label="Answer"
+          label="Query result"
           at={at}
           lines={lines}
           window={[to - WINDOW_SECONDS, to]}
@@ -153,13 +153,13 @@ function SampleTable(props: { samples: readonly Sample[] }) {
       <p className={styles.common}>
         {Object.keys(common).length > 0 && (
           <>
-            All are <code>{selector(common)}</code>{" "}
+            Common labels: <code>{selector(common)}</code>{" "}
           </>
         )}
         <span className="dim">at {stopwatch(at ?? clock.virtualSeconds)}</span>
       </p>
       <AnswerTable
-        label="Answer"
+        label="Query result"
         columns={[...differing, "value"]}
         rows={samples.map(({ labels, value }) => [
           ...differing.map((name) => labels[name] ?? ""),

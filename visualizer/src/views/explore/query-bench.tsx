@@ -50,7 +50,7 @@ export function QueryBench(props: {
   useKeys("Explore", [
     {
       key: "/",
-      does: "Write a query",
+      does: "Focus the query editor",
       run: () => document.querySelector<HTMLElement>(".cm-content")?.focus(),
     },
   ]);
@@ -80,7 +80,7 @@ export function QueryBench(props: {
             onRun={run}
           />
         </div>
-        <Tooltip label="Ctrl or ⌘ with Enter">
+        <Tooltip label="Ctrl+Enter or ⌘+Enter">
           <Button
             size="sm"
             disabled={draft.trim() === ""}
@@ -128,7 +128,7 @@ function QueryMenu(props: {
 
 function Suggestions(props: { examples: readonly Example[]; choose: (query: string) => void }) {
   return (
-    <Panel title="Ask, or begin with one of these" flush className={styles.answer}>
+    <Panel title="Example queries" flush className={styles.answer}>
       <ul className={styles.suggestions}>
         {props.examples.map(({ about, query }) => (
           <li key={query}>

@@ -36,8 +36,8 @@ export default function SqlPage(props: { kinds: ReactNode }) {
         <>
           <Notes notes={data.hints} hasAnswer={data.rows.length > 0} />
           <Panel
-            title={`${data.rows.length.toLocaleString("en")} ${data.rows.length === 1 ? "row" : "rows"}${data.cut ? ", and there are more" : ""}`}
-            side={<span className="dim">{isFetching ? "asks ..." : "as of when it was run"}</span>}
+            title={`${data.rows.length.toLocaleString("en")} ${data.rows.length === 1 ? "row" : "rows"}${data.cut ? " (truncated)" : ""}`}
+            side={<span className="dim">{isFetching ? "Running…" : "Run again to refresh"}</span>}
             flush
             className={styles.answer}
           >
@@ -67,12 +67,12 @@ function SqlRows(props: { answer: Rows }) {
   const rows = props.answer.rows as Cell[][];
   return props.answer.vertical ? (
     <AnswerTable
-      label="Answer"
+      label="Query result"
       columns={["", ...rows.map((_, i) => String(i + 1))]}
       rows={names.map((name, i) => [name, ...rows.map((row) => row[i] ?? null)])}
     />
   ) : (
-    <AnswerTable label="Answer" columns={names} rows={rows} />
+    <AnswerTable label="Query result" columns={names} rows={rows} />
   );
 }
 

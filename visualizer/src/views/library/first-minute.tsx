@@ -129,7 +129,7 @@ const VISITORS: Readonly<Record<string, Answers>> = {
     ),
     look: (
       <>
-        <Link href={sweepAddress(NEW_SWEEP)}>Many seeds</Link> find the one that breaks a promise,
+        <Link href={sweepAddress(NEW_SWEEP)}>Seed sweep</Link> find the one that breaks a promise,
         and take you to that instant.
       </>
     ),

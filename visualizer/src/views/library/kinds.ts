@@ -4,14 +4,14 @@ type Scenario = Schema<"Scenario">;
 
 /** The kinds that ship, in the order in which one wants them. */
 const KINDS: readonly (readonly [kind: string, title: string, what: string])[] = [
-  ["drills", "Drills", "several things are wrong: find and mend them"],
-  ["faults", "Faults", "one thing goes wrong, and what holds nevertheless"],
-  ["incidents", "Incidents", "what happened to others, again"],
-  ["debt", "Trade-offs", "truth traded for speed, and what that costs"],
-  ["fidelity", "Fidelity", "recorded of a real etcd, and repeated"],
-  ["calibration", "Calibration", "a known loss, to test the checkers"],
-  ["unsafe", "Broken on purpose", "a safeguard is missing, and the checkers say so"],
-  ["safe", "The same, safely", "the safeguard is there again"],
+  ["drills", "Drills", "diagnose and remediate hidden faults"],
+  ["faults", "Faults", "a single fault and the guarantees that survive it"],
+  ["incidents", "Incidents", "reproductions of public postmortems"],
+  ["debt", "Trade-offs", "the cost of trading consistency for speed"],
+  ["fidelity", "Fidelity", "experiments recorded on a real etcd cluster"],
+  ["calibration", "Calibration", "known data loss that validates the checkers"],
+  ["unsafe", "Unsafe configurations", "a safeguard is disabled and the checkers detect it"],
+  ["safe", "Safe counterparts", "the same scenarios with the safeguard enabled"],
 ];
 
 /** With this one everybody begins. */

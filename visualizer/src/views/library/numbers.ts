@@ -6,16 +6,16 @@ const MOST_SEEDS = 100_000;
 export function wrongSeed(text: string): string | undefined {
   return /^-?\d+$/.test(text.trim()) && Number.isSafeInteger(Number(text))
     ? undefined
-    : "a whole number";
+    : "must be an integer";
 }
 
 /** What is wrong with a speed that somebody types. */
 export function wrongSpeed(text: string): string | undefined {
   const speed = text.trim() === "" ? NaN : Number(text);
   if (Number.isNaN(speed)) {
-    return "a number, such as 10";
+    return "must be a number, such as 10";
   }
-  return speed > 0 && speed <= MOST_SPEED ? undefined : "above 0, up to 1,000,000";
+  return speed > 0 && speed <= MOST_SPEED ? undefined : "must be above 0 and at most 1,000,000";
 }
 
 /** What is wrong with the last seed of several. */
@@ -25,7 +25,7 @@ export function wrongLastSeed(first: string, last: string): string | undefined {
     return wrongSeed(last);
   }
   if (count < 1) {
-    return `not below ${first}`;
+    return `must be at least ${first}`;
   }
-  return count <= MOST_SEEDS ? undefined : "at most 100,000 seeds at a time";
+  return count <= MOST_SEEDS ? undefined : "at most 100,000 seeds per sweep";
 }

@@ -7,13 +7,13 @@ export function OpenRecording(props: { replay: ReturnType<typeof useReplay> }) {
   return (
     <OpenFile
       size="compact-xs"
-      title="A file that was downloaded here, or that ./skew run --record made"
+      title="Replay a recording downloaded from a sandbox or written by skew run --record"
       loading={replay.isPending}
       onFile={(file) => {
         replay.mutate(file);
       }}
     >
-      Open a recording
+      Open recording
     </OpenFile>
   );
 }

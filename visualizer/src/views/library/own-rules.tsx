@@ -18,7 +18,7 @@ export function OwnRules(props: {
         id="own-rules"
         size="sm"
         variant="light"
-        title="Watch by the shipped rules again"
+        title="Revert to the built-in rules"
         rightSection={<span aria-hidden>×</span>}
         onClick={() => {
           onChange(undefined);
@@ -32,16 +32,16 @@ export function OwnRules(props: {
     <OpenFile
       id="own-rules"
       size="sm"
-      title="A rule file of Prometheus, to watch what you start; else the shipped rules do"
+      title="Use a Prometheus rule file in new sandboxes (default: built-in rules)"
       accept=".yaml,.yml"
-      label="File of alert rules"
+      label="Alert rule file"
       onFile={(file) => {
         void file.text().then((text) => {
           onChange({ name: file.name, text });
         });
       }}
     >
-      Own alert rules
+      Upload alert rules
     </OpenFile>
   );
 }

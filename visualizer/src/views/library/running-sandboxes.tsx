@@ -26,10 +26,10 @@ export function RunningSandboxes() {
   );
   const replay = useReplay();
   return (
-    <Panel title="Go on with" id="running" flush side={<OpenRecording replay={replay} />}>
+    <Panel title="Sandboxes" id="running" flush side={<OpenRecording replay={replay} />}>
       {replay.error && <Trouble problem={replay.error} />}
       {sandboxes?.length === 0 && (
-        <p className={styles.none}>Nothing runs yet. Start a scenario, and it stays here.</p>
+        <p className={styles.none}>No sandboxes yet. Start a scenario to create one.</p>
       )}
       <ul>
         {sandboxes?.slice(0, shown).map((sandbox) => (
@@ -45,7 +45,7 @@ export function RunningSandboxes() {
             setShown(shown + SHOWN);
           }}
         >
-          {sandboxes.length - shown} older
+          Show more ({sandboxes.length - shown} older)
         </Button>
       )}
     </Panel>

@@ -23,7 +23,7 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
   const [isLeaving, setIsLeaving] = useState(false);
   const download = useDownload(id);
   const isTrainer = data?.seed !== undefined;
-  const name = data?.scenario ?? scenario ?? "a drill";
+  const name = data?.scenario ?? scenario ?? "Drill";
   return (
     <li
       className={styles.sandbox}
@@ -36,12 +36,12 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
       <Link href={`/sandboxes/${id}/${drill ? "drill" : "cluster"}`}>
         <span className={styles.name}>
           {name}
-          {drill && isTrainer && <span className={styles.kind}> a drill</span>}
+          {drill && isTrainer && <span className={styles.kind}> drill</span>}
         </span>
         <State reading={data} problem={error} nowMillis={props.nowMillis} />
         <span className="dim">
           {[
-            ...(data ? [isTrainer ? "you train" : "you are on call"] : []),
+            ...(data ? [isTrainer ? "trainer" : "on call"] : []),
             ...(isTrainer ? [`seed ${data.seed}`] : []),
             age(created, props.nowMillis),
           ].join(" · ")}
@@ -49,7 +49,7 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
       </Link>
       <Menu position="bottom-end" width={264}>
         <Menu.Target>
-          <ActionIcon variant="subtle" color="gray" aria-label={`More for ${name} ${id}`}>
+          <ActionIcon variant="subtle" color="gray" aria-label={`Actions for ${name} ${id}`}>
             <span aria-hidden>⋯</span>
           </ActionIcon>
         </Menu.Target>
@@ -61,7 +61,7 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
                 download.mutate();
               }}
             >
-              Download its recording
+              Download recording
             </Menu.Item>
           )}
           {(isTrainer || unreadable !== undefined) && (
@@ -73,14 +73,14 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
                   setIsLeaving(true);
                 }}
               >
-                Delete it ...
+                Delete…
               </Menu.Item>
             </>
           )}
         </Menu.Dropdown>
       </Menu>
       {unreadable !== undefined && <Complaint>{unreadable}</Complaint>}
-      {download.isPending && <p className={styles.note}>Writing its recording ...</p>}
+      {download.isPending && <p className={styles.note}>Preparing the recording…</p>}
       {download.error && <Complaint>{download.error.message}</Complaint>}
       {isLeaving && (
         <Farewell
@@ -108,9 +108,9 @@ function State(props: {
     return (
       <span
         className={styles.late}
-        title="The server was started again, and lives through it once more"
+        title="The server restarted and is replaying this sandbox"
       >
-        comes back ...
+        restoring…
       </span>
     );
   }
@@ -122,9 +122,9 @@ function CopyItems(props: { id: string }) {
   const token = tokenFor(`invitation ${id}`);
   return (
     <>
-      <CopyItem text={`${location.origin}/sandboxes/${id}`}>Copy its link</CopyItem>
+      <CopyItem text={`${location.origin}/sandboxes/${id}`}>Copy link</CopyItem>
       {token !== undefined && (
-        <CopyItem text={invitation(id, token)}>Copy the link for whoever is on call</CopyItem>
+        <CopyItem text={invitation(id, token)}>Copy trainee link</CopyItem>
       )}
     </>
   );
@@ -150,7 +150,7 @@ function Farewell(props: { id: string; name: string; keep: () => void }) {
   });
   return (
     <div role="alert" className={styles.question}>
-      <p>Delete {name} for everybody? Only a recording brings it back.</p>
+      <p>Delete {name} for all users? It can only be restored from a recording.</p>
       {removal.error && <Complaint>{removal.error.message}</Complaint>}
       <Button
         size="compact-xs"
@@ -164,7 +164,7 @@ function Farewell(props: { id: string; name: string; keep: () => void }) {
         Delete
       </Button>
       <Button size="compact-xs" variant="default" onClick={keep}>
-        Keep it
+        Cancel
       </Button>
     </div>
   );

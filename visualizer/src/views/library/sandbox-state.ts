@@ -11,7 +11,7 @@ export function stateWords(reading: Reading, nowMillis: number): string {
     case "paused":
       return `${time}, paused`;
     case "rushing":
-      return `${time}, catching up`;
+      return `${time}, fast-forwarding`;
     case "over":
       return `ended at ${time}`;
   }
@@ -21,22 +21,22 @@ export function stateWords(reading: Reading, nowMillis: number): string {
 export function silenceWords({ status }: Problem): string {
   switch (status) {
     case 0:
-      return "the server is gone";
+      return "server unreachable";
     case 401:
-      return "needs its token";
+      return "token required";
     case 404:
       return "deleted";
     case 409:
       return "cannot be opened";
     case 503:
-      return "comes back ...";
+      return "restoring…";
     default:
-      return "broke";
+      return "failed";
   }
 }
 
 /** How long ago something was made, in its largest unit. */
 export function age(created: string, nowMillis: number): string {
   const seconds = (performance.timeOrigin + nowMillis - Date.parse(created)) / 1000;
-  return seconds < 60 ? "made just now" : `made ${duration(seconds).split(" ")[0] ?? ""} ago`;
+  return seconds < 60 ? "created just now" : `created ${duration(seconds).split(" ")[0] ?? ""} ago`;
 }

@@ -2,6 +2,7 @@ import { Button, TextInput } from "@mantine/core";
 import { useDeferredValue, useRef, useState } from "react";
 import { Link } from "wouter";
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
 import { duration } from "../../base/time";
 import { useKeys } from "../../state/keys";
 import { USUAL_SPEED, useStart } from "../../state/start";
@@ -29,7 +30,7 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
   const speedField = useRef<HTMLInputElement>(null);
   const start = useStart();
   const field = useRef<HTMLInputElement>(null);
-  useKeys("Library", [{ key: "/", does: "Search", run: () => field.current?.focus() }]);
+  useKeys("Scenarios", [{ key: "/", does: "Search", run: () => field.current?.focus() }]);
   const begin = (scenario: string) => {
     const { drill } = settings;
     if (wrongSeed(settings.seed)) {
@@ -57,7 +58,7 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
           size="sm"
           type="search"
           aria-label="Search scenarios"
-          placeholder={`Search ${props.scenarios.length} scenarios: partition, clock, github ...`}
+          placeholder={`Search ${props.scenarios.length} scenarios: partition, clock, github…`}
           rightSection={<kbd>/</kbd>}
           value={search}
           onChange={(event) => {
@@ -72,7 +73,7 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
           }}
         />
         <Button component={Link} href={sweepAddress(NEW_SWEEP)} variant="default" size="sm">
-          Many seeds
+          Seed sweep
         </Button>
         <StartSettings
           settings={settings}
@@ -87,7 +88,7 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
         )}
       </div>
       {found.length === 0 && (
-        <Empty title={`Nothing is about “${search}”`}>Try a single word, such as a fault.</Empty>
+        <Empty title={`No scenarios match “${search}”`}>Try a single keyword, such as partition.</Empty>
       )}
       {found.map((group) => (
         <section key={group.kind} className={styles.group}>
@@ -126,10 +127,10 @@ function Line(props: { scenario: Scenario; name: string; isStarting: boolean; st
           {scenario.description}{" "}
           <Link href={`/editor?from=${encodeURIComponent(scenario.name)}`}>Edit a copy</Link>
           {" · "}
-          <Link href={sweepAddress(NEW_SWEEP, scenario.name)}>Run many seeds</Link>
+          <Link href={sweepAddress(NEW_SWEEP, scenario.name)}>Run a sweep</Link>
         </p>
       </details>
-      <span className={styles.size}>{scenario.nodes} nodes</span>
+      <span className={styles.size}>{plural(scenario.nodes, "node")}</span>
       <span className={styles.size}>{duration(scenario.durationSeconds)}</span>
       <Button
         size="compact-xs"

@@ -21,11 +21,11 @@ export function StartSettings(props: {
   const { settings, seedField, speedField, onChange } = props;
   const id = useId();
   return (
-    <div role="group" aria-label="How to start" className={styles.settings}>
+    <div role="group" aria-label="Start options" className={styles.settings}>
       <NumberField
         ref={seedField}
         label="Seed"
-        purpose="same seed, same history"
+        purpose="the same seed reproduces a run"
         value={settings.seed}
         problem={wrongSeed(settings.seed)}
         onChange={(seed) => {
@@ -35,7 +35,7 @@ export function StartSettings(props: {
       <NumberField
         ref={speedField}
         label="Speed"
-        purpose={settings.drill ? "a drill waits for you" : "virtual seconds a second"}
+        purpose={settings.drill ? "drills start paused" : "virtual seconds per second"}
         value={settings.speed}
         problem={settings.drill ? undefined : wrongSpeed(settings.speed)}
         disabled={settings.drill}
@@ -46,14 +46,14 @@ export function StartSettings(props: {
       <div className={styles.drill}>
         <Checkbox
           size="xs"
-          label="as a drill"
+          label="Drill mode"
           checked={settings.drill}
           aria-describedby={id}
           onChange={(event) => {
             onChange({ ...settings, drill: event.currentTarget.checked });
           }}
         />
-        <p id={id}>on call, nobody sees what is wrong</p>
+        <p id={id}>hides faults from trainees</p>
       </div>
     </div>
   );

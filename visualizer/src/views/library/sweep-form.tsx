@@ -22,10 +22,9 @@ export function SweepForm(props: {
   const wrongFirst = wrongSeed(first);
   const wrongLast = wrongLastSeed(first, last);
   return (
-    <Panel title="Many seeds" side={<CloseSweep />} className={styles.above}>
+    <Panel title="Seed sweep" side={<CloseSweep />} className={styles.above}>
       <p className={styles.lead}>
-        A seed is one way in which chance can fall. What a scenario promises has to hold in all of
-        them.
+        Run a scenario once per seed, each with different random timing, and check its invariants and expectations.
       </p>
       <form
         className={styles.sweep}
@@ -43,15 +42,15 @@ export function SweepForm(props: {
             setScenario(event.currentTarget.value);
           }}
         />
-        <NumberField label="From seed" value={first} problem={wrongFirst} onChange={setFirst} />
-        <NumberField label="to seed" value={last} problem={wrongLast} onChange={setLast} />
+        <NumberField label="First seed" value={first} problem={wrongFirst} onChange={setFirst} />
+        <NumberField label="Last seed" value={last} problem={wrongLast} onChange={setLast} />
         <Button
           size="xs"
           type="submit"
           loading={sweep.isPending}
           disabled={wrongFirst !== undefined || wrongLast !== undefined}
         >
-          Run them
+          Run sweep
         </Button>
       </form>
       {sweep.error && <Trouble problem={sweep.error} />}

@@ -3,6 +3,7 @@ import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { type Answer, type Schema, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
+import { plural } from "../../base/plural";
 import { useStart } from "../../state/start";
 import { NEW_SWEEP, sweepAddress } from "../../state/sweep";
 import { tokenFor } from "../../state/tokens";
@@ -24,21 +25,21 @@ export function SweepResult(props: { id: string }) {
   const { data, error, stop, isStopping } = useWork("sweep", props.id);
   return (
     <Panel
-      title={data ? `${count(data.seeds)} of ${data.scenario}` : "Many seeds"}
+      title={data ? `${count(data.seeds)} of ${data.scenario}` : "Seed sweep"}
       side={<CloseSweep />}
       className={styles.above}
     >
       {error && !data && (
         <Trouble problem={error}>
-          {error.status === 404 && <p>A server keeps a sweep for 90 days.</p>}
-          <Link href={sweepAddress(NEW_SWEEP)}>Begin another</Link>
+          {error.status === 404 && <p>Sweeps are retained for 90 days.</p>}
+          <Link href={sweepAddress(NEW_SWEEP)}>New sweep</Link>
         </Trouble>
       )}
       {data && !data.over && (
         <div className={styles.progress}>
-          <Progress value={(100 * data.done) / data.seeds} aria-label="Seeds that are done" />
+          <Progress value={(100 * data.done) / data.seeds} aria-label="Seeds completed" />
           <Button size="compact-xs" variant="default" disabled={isStopping} onClick={stop}>
-            {isStopping ? "Stopping ..." : "Stop"}
+            {isStopping ? "Stopping…" : "Stop"}
           </Button>
         </div>
       )}
@@ -94,20 +95,18 @@ function Failures(props: { sweep: Sweep }) {
             <Button
               size="compact-xs"
               variant={run.seed === firstFailingSeed ? "filled" : "light"}
-              aria-label={`Start seed ${run.seed}`}
-              title="Goes at once to where this run ended, with its history behind it"
+              aria-label={`Reproduce seed ${run.seed}`}
+              title="Reproduce this run in a sandbox and jump to its end"
               loading={again.isPending && again.variables.seed === run.seed}
               onClick={() => {
                 again.mutate(run);
               }}
-            >
-              Start
-            </Button>
+            >Reproduce</Button>
           </li>
         ))}
       </ul>
       {failed > runs.length && runs.length > 0 && (
-        <p className="dim">These are the lowest {runs.length} seeds that failed.</p>
+        <p className="dim">Showing the first {plural(runs.length, "failing seed")}.</p>
       )}
     </>
   );

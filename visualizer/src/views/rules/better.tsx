@@ -17,7 +17,7 @@ export function Better(props: {
   const open = stillMissed(report);
   return (
     <Panel
-      title="What to write instead"
+      title="Recommended changes"
       side={
         advice !== "" && (
           <div className={styles.tools}>
@@ -25,12 +25,12 @@ export function Better(props: {
             {text !== null && (
               <Button
                 size="compact-xs"
-                title="Puts them into the editor, to be judged by seeds that had no part in this"
+                title="Load the recommended rules into the editor to evaluate them on new seeds"
                 onClick={() => {
                   onTake(text);
                 }}
               >
-                Take the better rules
+                Apply recommendations
               </Button>
             )}
           </div>
@@ -38,21 +38,20 @@ export function Better(props: {
       }
     >
       {advice === "" ? (
-        <p>No other threshold and no other hold would have done better.</p>
+        <p>No other threshold or <code>for</code> duration performed better.</p>
       ) : (
         <>
-          <pre className={styles.advice} tabIndex={0} aria-label="Better rules">
+          <pre className={styles.advice} tabIndex={0} aria-label="Recommended rules">
             {advice}
           </pre>
           <p className={styles.small}>
-            Chosen on seeds {report.seeds.first} to {report.seeds.lastOfChoice}; the figures are of
-            seeds {report.seeds.lastOfChoice + 1} to {report.seeds.last}, which had no part in it.
+            Selected on seeds {report.seeds.first} to {report.seeds.lastOfChoice}; measured on held-out seeds {report.seeds.lastOfChoice + 1} to {report.seeds.last}.
           </p>
         </>
       )}
       {open.length > 0 && (
         <p className={styles.small}>
-          No shipped rule finds {list(open)} and is calm else: that needs a rule of your own.
+          No built-in rule detects {list(open)} without false positives. Add a custom rule.
         </p>
       )}
     </Panel>
@@ -70,8 +69,8 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
       const before = advice.before.faults[fault];
       return before && before.found + after.found > 0
         ? [
-            `  # ${fault}: found ${after.found} of ${after.of} times, was ${before.found}; ` +
-              `after ${delay(after.p50)}, was ${delay(before.p50)}`,
+            `  # ${fault}: detected ${after.found} of ${after.of} times, was ${before.found}; ` +
+              `median time to detect ${delay(after.p50)}, was ${delay(before.p50)}`,
           ]
         : [];
     });
@@ -79,7 +78,7 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
       `- alert: ${rule.name}`,
       ...changes(rule, advice).map((change) => `  ${change}`),
       ...reasons,
-      `  # false alarms: ${advice.after.falseAlarms}, was ${advice.before.falseAlarms}`,
+      `  # false positives: ${advice.after.falseAlarms}, was ${advice.before.falseAlarms}`,
     ];
   });
   const recorded = new Set<string>();
@@ -89,13 +88,13 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
     const found = rule.score.faults[fault];
     return [
       ...reads.flatMap(({ record, expr }) => [`- record: ${record}`, `  expr: ${expr}`]),
-      `- alert: ${rule.name}  # of ${rule.file}`,
+      `- alert: ${rule.name}  # from ${rule.file}`,
       `  expr: ${rule.expr}`,
       `  for: ${rule.for}`,
       ...(found
-        ? [`  # ${fault}: found ${found.found} of ${found.of} times; after ${delay(found.p50)}`]
+        ? [`  # ${fault}: detected ${found.found} of ${found.of} times; median time to detect ${delay(found.p50)}`]
         : []),
-      `  # false alarms: ${rule.score.falseAlarms}`,
+      `  # false positives: ${rule.score.falseAlarms}`,
     ];
   });
   return [...changed, ...added].join("\n");

@@ -7,7 +7,7 @@ export function Estimated(props: { estimate: readonly [string, string]; unit?: s
     <>
       {value}
       {range !== "" && (
-        <span className={styles.range} title="95 % confidence">
+        <span className={styles.range} title="95 % confidence interval">
           {" "}
           [{range}
           {props.unit}]

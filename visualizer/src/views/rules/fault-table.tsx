@@ -12,14 +12,11 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
   const { all, against, firstBy, seeds, runs, scenario } = props.report;
   return (
     <Panel
-      title="Is it found?"
+      title="Detection by fault"
       flush
       side={
-        <Why about="Is it found?">
-          Each seed has one fault of {scenario}, which take turns, and is lived through again
-          without it: {runs} runs of seeds {seeds.first} to {seeds.last}. An alert that comes
-          without the fault as well is about nothing. By p50 half of them are found. Behind each
-          figure stands what it lies between, with 95 % confidence: more seeds narrow it.
+        <Why about="Detection by fault">
+          Each seed runs {scenario} with one of its faults, in rotation, and again without faults as a baseline: {runs} runs on seeds {seeds.first} to {seeds.last}. An alert that also fires in the baseline is a false positive. p50 and p95 are percentiles of the time to detect. Brackets show 95 % confidence intervals; more seeds narrow them.
         </Why>
       }
     >
@@ -28,10 +25,10 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
           <thead>
             <tr>
               <th scope="col">fault</th>
-              <th scope="col">found</th>
-              <th scope="col">p50</th>
+              <th scope="col">detected</th>
+              <th scope="col">time to detect, p50</th>
               <th scope="col">p95</th>
-              <th scope="col">first by</th>
+              <th scope="col">first alert</th>
             </tr>
           </thead>
           <tbody>
@@ -43,7 +40,7 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
                     <Severity
                       level={found === of ? "ok" : found === 0 ? "page" : "warn"}
                       word={
-                        found === of ? "always found" : found === 0 ? "missed" : "found at times"
+                        found === of ? "always detected" : found === 0 ? "missed" : "sometimes detected"
                       }
                       iconOnly
                     />{" "}
@@ -61,16 +58,16 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
                     {delay(p95)}
                     <Was>{before && delay(before.p95)}</Was>
                   </td>
-                  <td>{firstBy[fault] ?? <span className="dim">nobody</span>}</td>
+                  <td>{firstBy[fault] ?? <span className="dim">none</span>}</td>
                 </tr>
               );
             })}
           </tbody>
           <tfoot>
             <tr>
-              <th scope="row">nothing wrong</th>
+              <th scope="row">no fault</th>
               <td colSpan={4}>
-                <Estimated estimate={perWeek(all.falseAlarmsPerWeek)} /> false pages a week
+                <Estimated estimate={perWeek(all.falseAlarmsPerWeek)} /> false positives per week
                 <Was>{against && perWeek(against.all.falseAlarmsPerWeek)[0]}</Was>
               </td>
             </tr>

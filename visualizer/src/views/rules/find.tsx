@@ -1,5 +1,6 @@
 import { Button } from "@mantine/core";
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
 import { stopwatch } from "../../base/time";
 import { useStart } from "../../state/start";
 import { useEditing } from "../../state/written-scenario";
@@ -22,12 +23,12 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
       level="page"
       side={
         <span className="dim">
-          {find.runs === 1 ? "one run" : `${find.runs} runs`}, the first with seed {find.seed}
+          {plural(find.runs, "run")}, first with seed {find.seed}
         </span>
       }
     >
       <div className={styles.find}>
-        <ol className={styles.story} aria-label="What happens">
+        <ol className={styles.story} aria-label="Timeline">
           {story.map(({ at, level, text }) => (
             <li key={`${at} ${text}`} data-level={level}>
               <span className="dim">{stopwatch(at, 0)}</span> {text}
@@ -36,7 +37,7 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
         </ol>
         {find.silent.length > 0 && (
           <div>
-            <p>These could have paged, and did not:</p>
+            <p>Alerts that did not page:</p>
             <ul>
               {find.silent.map(({ alert, reason }) => (
                 <li key={alert}>
@@ -48,7 +49,7 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
         )}
         <details>
           <summary>
-            {find.smallest ? "The smallest scenario that does it" : "A scenario that does it"}
+            {find.smallest ? "Minimal reproducing scenario" : "Reproducing scenario"}
           </summary>
           <pre className={styles.advice} tabIndex={0} aria-label={`Scenario ${find.name}`}>
             {find.scenario}
@@ -58,7 +59,7 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
           <Button
             size="compact-xs"
             loading={start.isPending}
-            title="Starts the very run, a minute into the outage"
+            title="Reproduce this run and pause one minute into the outage"
             onClick={() => {
               start.mutate({
                 scenario: find.scenario,
@@ -68,10 +69,8 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
                 view: "alerts",
               });
             }}
-          >
-            Look
-          </Button>
-          <CopyText text={find.scenario}>Copy the scenario</CopyText>
+          >Reproduce</Button>
+          <CopyText text={find.scenario}>Copy scenario</CopyText>
           <Button
             size="compact-xs"
             variant="default"
@@ -79,7 +78,7 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
               edit(find.name, find.scenario);
             }}
           >
-            Open in the editor
+            Open in editor
           </Button>
         </div>
         {start.error && <Trouble problem={start.error} />}

@@ -13,6 +13,8 @@ export interface Mark {
   readonly isBest: boolean;
 }
 
+export const KIND_LABELS = { now: "current", better: "suggested", other: "" } as const;
+
 /** All settings that were tried, the quickest first. */
 export function marksOf(rule: Schema<"JudgedRule">): readonly Mark[] {
   const same = (one: Schema<"AlertSetting">) => (other: Schema<"AlertSetting">) =>

@@ -59,7 +59,7 @@ export function Intent(props: {
   const problem = judge.error ?? search.error;
   const other = shipped.find(({ text }) => text === against);
   return (
-    <Panel title="Try them out">
+    <Panel title="Test the rules">
       <div className={styles.intent}>
         <ScenarioChoice
           scenario={scenario}
@@ -68,7 +68,7 @@ export function Intent(props: {
           }}
         />
         <fieldset>
-          <legend>Which fault is found, when, and by whom?</legend>
+          <legend>Measure recall, time to detect and false positives</legend>
           <div className={styles.fields}>
             <Count
               label="First seed"
@@ -94,9 +94,9 @@ export function Intent(props: {
                 change({ against: name === "present" ? rules : (file?.text ?? "") });
               }}
             >
-              <option value="">nothing</option>
-              <option value="present">the rules as they are now</option>
-              {against && !other && <option value="older">an older text</option>}
+              <option value="">none</option>
+              <option value="present">snapshot of current rules</option>
+              {against && !other && <option value="older">earlier version</option>}
               {shipped.map(({ name }) => (
                 <option key={name}>{name}</option>
               ))}
@@ -108,13 +108,11 @@ export function Intent(props: {
                 search.reset();
                 judge.mutate();
               }}
-            >
-              Judge
-            </Button>
+            >Evaluate</Button>
           </div>
         </fieldset>
         <fieldset>
-          <legend>What goes wrong without a page?</legend>
+          <legend>Search for outages that trigger no page</legend>
           <div className={styles.fields}>
             <Count
               label="Runs"
@@ -139,7 +137,7 @@ export function Intent(props: {
                 search.mutate();
               }}
             >
-              Search blind spots
+              Find blind spots
             </Button>
           </div>
         </fieldset>
@@ -186,11 +184,11 @@ function ScenarioChoice(props: { scenario: string; onChange: (scenario: string) 
       label="Scenario"
       searchable
       allowDeselect={false}
-      nothingFoundMessage="There is none of that name"
+      nothingFoundMessage="No matching scenario"
       data={[
         ...texts.map((text) => ({
           value: text,
-          label: `${/^name: *(.+)$/m.exec(text)?.[1] ?? "a scenario"} (${text === own ? "from the editor" : "own text"})`,
+          label: `${/^name: *(.+)$/m.exec(text)?.[1] ?? "unnamed"} (${text === own ? "from the editor" : "custom"})`,
         })),
         ...(data?.scenarios ?? [{ name: scenario, problem: undefined }])
           .filter(({ name, problem }) => problem === undefined && !name.includes("\n"))

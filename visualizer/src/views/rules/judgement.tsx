@@ -1,3 +1,4 @@
+import { plural } from "../../base/plural";
 import type { useWork } from "../../state/work";
 import { Panel } from "../../widgets/panel";
 import { WorkProgress } from "../../widgets/work-progress";
@@ -18,25 +19,24 @@ export function Judgement(props: {
 }) {
   const { data, error, refetch, stop } = props.work;
   if (!data) {
-    return <Lost problem={error} what="judgement" retry={refetch} />;
+    return <Lost problem={error} retry={refetch} />;
   }
   const report = data.result;
   return (
     <>
-      {error && <Lost problem={error} what="judgement" retry={refetch} />}
+      {error && <Lost problem={error} retry={refetch} />}
       {!data.over && (
-        <Panel title={`Living through ${data.scenario}`}>
+        <Panel title={`Running ${data.scenario}`}>
           <WorkProgress done={data.done} of={data.seeds} what="seeds" onStop={stop} />
           <p className={styles.small}>
-            Each seed is lived through twice: with a fault, and without any. The result has an
-            address of its own; you can close the page.
+            Each seed runs twice: with a fault and without. You can close this tab and return to the same URL for the result.
           </p>
         </Panel>
       )}
       {data.problem !== null && (
-        <Panel title="There is no result">
+        <Panel title="No result">
           <p>
-            After {data.done} of {data.seeds} seeds: {data.problem}. Judge them again to know more.
+            After {data.done} of {plural(data.seeds, "seed")}: {data.problem}. Run the evaluation again to get a result.
           </p>
         </Panel>
       )}

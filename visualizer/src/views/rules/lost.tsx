@@ -3,15 +3,15 @@ import { TokenForm } from "../../widgets/token-form";
 import { Trouble } from "../../widgets/trouble";
 
 /** A result cannot be had: why, and what to do. */
-export function Lost(props: { problem: Problem | null; what: string; retry: () => unknown }) {
-  const { problem, what, retry } = props;
+export function Lost(props: { problem: Problem | null; retry: () => unknown }) {
+  const { problem, retry } = props;
   if (!problem) {
-    return <p className="dim">Looking for it ...</p>;
+    return <p className="dim">Loading…</p>;
   }
   if (problem.status === 404) {
     return (
       <Trouble problem={problem}>
-        <p>A server keeps a {what} for 90 days. Ask for it again: the same seeds say the same.</p>
+        <p>Results are retained for 90 days. Run the same seeds again to reproduce this one.</p>
       </Trouble>
     );
   }

@@ -36,7 +36,7 @@ export function Mistakes(props: {
     <Button
       size="compact-xs"
       variant="light"
-      aria-label={`Look at seed ${mistake.seed}, ${mistake.fault ?? "nothing wrong"}`}
+      aria-label={`Reproduce seed ${mistake.seed}, ${mistake.fault ?? "no fault"}`}
       loading={
         start.isPending &&
         start.variables.seed === mistake.seed &&
@@ -45,17 +45,15 @@ export function Mistakes(props: {
       onClick={() => {
         look(mistake);
       }}
-    >
-      Look
-    </Button>
+    >Reproduce</Button>
   );
   const missed = mistakes.filter(({ fault }) => fault !== null);
   const inVain = firstOfEach(mistakes.filter(({ fault }) => fault === null));
   return (
     <>
       {start.error && <Trouble problem={start.error} />}
-      <Panel title="Missed: a fault was there, and no rule fired" flush>
-        {missed.length === 0 && <p className={styles.none}>Nothing was missed.</p>}
+      <Panel title="Missed faults" flush>
+        {missed.length === 0 && <p className={styles.none}>No faults were missed.</p>}
         <Lines
           lines={missed.map((run) => (
             <li key={`${run.seed} ${run.fromSeconds}`}>
@@ -71,8 +69,8 @@ export function Mistakes(props: {
           ))}
         />
       </Panel>
-      <Panel title="In vain: rules fired, and nothing was wrong" flush>
-        {inVain.length === 0 && <p className={styles.none}>No rule fired for nothing.</p>}
+      <Panel title="False positives" flush>
+        {inVain.length === 0 && <p className={styles.none}>No alert fired in a fault-free run.</p>}
         <Lines
           lines={inVain.map(({ first, times }) => (
             <li key={first.seed}>

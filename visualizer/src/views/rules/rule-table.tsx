@@ -24,23 +24,23 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
     sweepable[0];
   return (
     <>
-      <Panel title="Rules that fire" flush>
+      <Panel title="Rules that fired" flush>
         {heard.length === 0 ? (
-          <p className={styles.none}>None does.</p>
+          <p className={styles.none}>No rule fired.</p>
         ) : (
-          <Wide label="Rules that fire">
+          <Wide label="Rules that fired">
             <table className={styles.table}>
               <thead>
                 <tr>
                   <th scope="col">rule</th>
-                  <th scope="col">in vain a week</th>
+                  <th scope="col">false positives per week</th>
                   <th scope="col">precision</th>
-                  <th scope="col">finds</th>
+                  <th scope="col">detects</th>
                   <th scope="col">recall</th>
-                  <th scope="col" title="Half of them are found by then">
+                  <th scope="col" title="Median time to detect">
                     p50
                   </th>
-                  <th scope="col" title="95 % of them are found by then">
+                  <th scope="col" title="95th percentile of the time to detect">
                     p95
                   </th>
                 </tr>
@@ -58,7 +58,7 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
         )}
       </Panel>
       {silent.length > 0 && (
-        <Panel title="Rules that never fire" flush>
+        <Panel title="Rules that never fired" flush>
           <ul className={styles.silent}>
             {silent.map((rule) => (
               <li key={rule.name}>
@@ -102,7 +102,7 @@ function Heard(props: {
       <td rowSpan={lines}>
         {score.alwaysOn ? (
           <>
-            <Severity level="alert" iconOnly /> always on
+            <Severity level="alert" iconOnly /> always firing
           </>
         ) : (
           <Estimated estimate={perWeek(score.falseAlarmsPerWeek)} />
@@ -118,9 +118,7 @@ function Heard(props: {
       {!findsAnything(score) && (
         <tr>
           {first}
-          <td colSpan={4} className="dim">
-            nothing
-          </td>
+          <td colSpan={4} className="dim">no faults detected</td>
         </tr>
       )}
       {found.map(([fault, { recall, p50, p95 }], i) => (
@@ -144,7 +142,7 @@ function Name(props: { rule: Rule; choose: ((name: string) => void) | undefined 
   return choose ? (
     <UnstyledButton
       className={styles.rule}
-      title="What other settings would have done"
+      title="Compare alternative thresholds and durations"
       onClick={() => {
         choose(rule.name);
         document.getElementById("settings")?.scrollIntoView({ block: "nearest" });

@@ -53,7 +53,7 @@ export function RuleText(props: {
               change({ rules: shipped.find((file) => file.name === name)?.text ?? "" });
             }}
           >
-            {!known && <option value="">my own</option>}
+            {!known && <option value="">custom</option>}
             {shipped.map(({ name }) => (
               <option key={name}>{name}</option>
             ))}
@@ -67,7 +67,7 @@ export function RuleText(props: {
               });
             }}
           >
-            Open a file
+            Open file
           </OpenFile>
         </div>
       }
@@ -75,7 +75,7 @@ export function RuleText(props: {
       <CodeEditor
         className={styles.code}
         label="Rules"
-        hint="A rule file of Prometheus: paste yours."
+        hint="Paste a Prometheus rule file."
         text={draft.rules}
         language={LANGUAGE}
         diagnose={diagnose}

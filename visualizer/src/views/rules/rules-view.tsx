@@ -45,7 +45,7 @@ export default function RulesView() {
           }}
         />
       </div>
-      <section className={styles.answer} aria-label="What came of it">
+      <section className={styles.answer} aria-label="Results">
         {tuning !== null && <Judgement key={tuning} work={judged} draft={draft} change={change} />}
         {tuning === null && search !== null && <SearchResult key={search} work={searched} />}
         {tuning === null && search === null && <Explanation />}
@@ -56,21 +56,16 @@ export default function RulesView() {
 
 function Explanation() {
   return (
-    <Panel title="What comes of it">
+    <Panel title="How rules are tested">
       <div className={styles.explanation}>
         <p>
-          <b>Judge</b> lives through a scenario many times, each time with one of its faults and
-          again without any. It says which rule finds what, after how long, how often people would
-          be woken for nothing, and what to write instead.
+          <b>Evaluate</b> runs a scenario on many seeds, each with one fault and again without faults. It reports recall, time to detect and false positives for each rule, and recommends changes.
         </p>
         <p>
-          <b>Search blind spots</b> breaks the cluster in ever other ways until users are served
-          badly for two minutes and nobody is paged. What is left is the smallest scenario that does
-          it.
+          <b>Find blind spots</b> injects random combinations of faults until the SLO is violated for two minutes without a page, then shrinks each finding to a minimal scenario.
         </p>
         <p className="dim">
-          Any rule file of Prometheus will do. Every run can be opened where it went wrong, and the
-          address of a result can be sent to a colleague.
+          Both accept Prometheus rule files. You can reproduce each failing run in a sandbox and share results by URL.
         </p>
       </div>
     </Panel>

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
 import type { useWork } from "../../state/work";
 import { Panel } from "../../widgets/panel";
 import { Why } from "../../widgets/why";
@@ -16,22 +17,22 @@ type Report = Schema<"SearchReport">;
 export function SearchResult(props: { work: ReturnType<typeof useWork<"search">> }) {
   const { data, error, refetch, stop } = props.work;
   if (!data) {
-    return <Lost problem={error} what="search" retry={refetch} />;
+    return <Lost problem={error} retry={refetch} />;
   }
   const { result, over, runs, problem, order } = data;
   return (
     <>
-      {error && <Lost problem={error} what="search" retry={refetch} />}
+      {error && <Lost problem={error} retry={refetch} />}
       {!over && (
-        <Panel title="Breaking a cluster in ever other ways">
+        <Panel title="Searching for blind spots">
           <WorkProgress done={result?.runs ?? 0} of={runs} what="runs" onStop={stop} />
           <p className={styles.small}>
-            What breaks is made as small as possible first. A server does one search at a time.
+            Each finding is shrunk before it is shown. The server runs one search at a time.
           </p>
         </Panel>
       )}
       {problem !== null && (
-        <Panel title="There is nothing to search">
+        <Panel title="The search could not run">
           <p>{problem}</p>
         </Panel>
       )}
@@ -51,10 +52,10 @@ export function SearchResult(props: { work: ReturnType<typeof useWork<"search">>
 
 function verdict({ findings, broken, runs }: Report, isOver: boolean): string {
   if (findings.length === 0) {
-    return isOver ? `No blind spot was found in ${runs} runs.` : "No blind spot so far.";
+    return isOver ? `No blind spots found in ${plural(runs, "run")}.` : "No blind spots so far.";
   }
-  const spots = findings.length === 1 ? "One blind spot" : `${findings.length} blind spots`;
-  return `${spots}: in ${broken} of ${runs} runs users were served badly and nobody was paged.`;
+  const spots = plural(findings.length, "blind spot");
+  return `${spots}: the SLO was violated without a page in ${broken} of ${plural(runs, "run")}.`;
 }
 
 /** Alerts that cannot help, whatever happens. */
@@ -63,11 +64,11 @@ function Deaf(props: { report: Report }) {
   const remarks: ReactNode[] = [
     ...(noise.length === 0
       ? []
-      : [`${list(noise)}: fires when nothing is wrong, and so was not counted as a page.`]),
+      : [`${list(noise)}: firing without any fault, so not counted as a page.`]),
     ...blind.map(({ alert, reason }) => `${alert}: ${reason}`),
   ];
   return remarks.length === 0 ? null : (
-    <Panel title="Alerts that can page nobody here" flush>
+    <Panel title="Ineffective alerts in this scenario" flush>
       <ul className={styles.runs}>
         {remarks.map((remark, i) => (
           <li key={i}>{remark}</li>
@@ -82,29 +83,27 @@ function Tried(props: { report: Report }) {
   const never = props.report.tried.length - tried.length;
   return (
     <Panel
-      title="What was tried"
+      title="Search coverage"
       flush
       side={
-        <Why about="what was tried">
-          No find is no proof. Each run has one to four faults; another seed, or more runs, try
-          others. An outage means that users were served badly; it is a blind spot when nobody is
-          paged for two minutes.
+        <Why about="Search coverage">
+          A search without findings does not prove that there are no blind spots. Each run injects one to four faults; another seed or more runs cover other combinations. An outage is an SLO violation. It is a blind spot if no alert pages within two minutes.
         </Why>
       }
     >
       <details className={styles.tried}>
         <summary>
-          {tried.length} faults so far{never > 0 && `, ${never} others not yet`}
+          {plural(tried.length, "fault")} tested{never > 0 && `, ${never} untested`}
         </summary>
-        <Wide label="Faults that were tried">
+        <Wide label="Tested faults">
           <table className={styles.table}>
             <thead>
               <tr>
                 <th scope="col">fault</th>
-                <th scope="col">where</th>
+                <th scope="col">target</th>
                 <th scope="col">runs</th>
                 <th scope="col">outages</th>
-                <th scope="col">unnoticed</th>
+                <th scope="col">undetected</th>
               </tr>
             </thead>
             <tbody>

@@ -1,6 +1,6 @@
 import { useElementSize } from "@mantine/hooks";
 import type { Schema } from "../../api/client";
-import type { Mark } from "./front";
+import { KIND_LABELS, type Mark } from "./front";
 import styles from "./rules.module.css";
 import { changes, delay, perWeek } from "./words";
 
@@ -9,7 +9,7 @@ const RIGHT = 16;
 const TOP = 24;
 const BOTTOM = 24;
 /** For a label beside a mark. */
-const LABEL_WIDTH = 56;
+const LABEL_WIDTH = 72;
 
 /**
  * Settings by how long faults go unnoticed and how often people are woken for nothing; along a line
@@ -38,7 +38,7 @@ export function SettingsPlot(props: {
     <div ref={box} className={styles.plot}>
       <svg width="100%" height={height} aria-hidden>
         <text x={0} y={12}>
-          goes unnoticed for
+          mean time undetected
         </text>
         {isLine ? (
           <path className={styles.axis} d={`M${LEFT} ${base}H${right}`} />
@@ -56,7 +56,7 @@ export function SettingsPlot(props: {
         <text x={right} y={height - 4} textAnchor="end">
           {isLine
             ? delay(longest)
-            : `${perWeek({ value: mostInVain, low: null, high: null })[0]} false pages a week`}
+            : `${perWeek({ value: mostInVain, low: null, high: null })[0]} false positives per week`}
         </text>
         {!isLine && (
           <polyline
@@ -75,7 +75,7 @@ export function SettingsPlot(props: {
                 cy={y}
                 r={mark.kind === "other" ? 3.5 : 6}
               >
-                <title>{changes(rule, mark).join(", ") || "as it is"}</title>
+                <title>{changes(rule, mark).join(", ") || "current setting"}</title>
               </circle>
               {mark.kind !== "other" && (
                 <text
@@ -83,9 +83,7 @@ export function SettingsPlot(props: {
                   x={isLine ? x : x + (isAtEnd ? -10 : 10)}
                   y={isLine ? y - 12 : y + 4}
                   textAnchor={isAtEnd ? "end" : isLine ? "middle" : "start"}
-                >
-                  {mark.kind}
-                </text>
+                >{KIND_LABELS[mark.kind]}</text>
               )}
             </g>
           );

@@ -1,7 +1,7 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
 import { Why } from "../../widgets/why";
-import { marksOf } from "./front";
+import { KIND_LABELS, marksOf } from "./front";
 import styles from "./rules.module.css";
 import { SettingsPlot } from "./settings-plot";
 import { changes, delay, perWeek } from "./words";
@@ -13,13 +13,10 @@ export function Settings(props: { rule: Schema<"JudgedRule"> }) {
   return (
     <Panel
       id="settings"
-      title={`Other settings of ${rule.name}`}
+      title={`Alternative settings for ${rule.name}`}
       side={
-        <Why about="other settings">
-          Ten thresholds, from a hundredth to ten times the present one, and seven holds were tried
-          on the first half of the seeds. Each point is one outcome. In words stand those of which
-          no other is both quicker and calmer. A better one has proved itself on the other half as
-          well.
+        <Why about="Alternative settings">
+          Ten thresholds (0.01 to 10 times the current one) and seven <code>for</code> durations were tested on the first half of the seeds. Each point is one outcome. The list shows the settings that no other beats on both detection time and false positives. A suggested setting was also validated on the second half.
         </Why>
       }
     >
@@ -30,14 +27,14 @@ export function Settings(props: { rule: Schema<"JudgedRule"> }) {
           .map((mark) => (
             <li key={`${mark.expr} ${mark.for}`}>
               <span>
-                <b>{mark.kind === "other" ? "" : mark.kind}</b>{" "}
+                <b>{KIND_LABELS[mark.kind]}</b>{" "}
                 {changes(rule, mark).map((change) => (
                   <code key={change}>{change}</code>
                 ))}
               </span>
               <span>
-                unnoticed for {delay(mark.unnoticed)}, in vain{" "}
-                {perWeek({ value: mark.inVain, low: null, high: null })[0]} a week
+                undetected for {delay(mark.unnoticed)},{" "}
+                {perWeek({ value: mark.inVain, low: null, high: null })[0]} false positives per week
               </span>
             </li>
           ))}

@@ -54,14 +54,14 @@ export function verdict({ all, rules }: Schema<"TuningReport">): string {
   const rarely = list(sometimes.map(([fault]) => fault));
   const found =
     missed.length === faults.length
-      ? "Nobody is told of anything."
+      ? "No faults were detected."
       : [
-          ...(missed.length === 0 ? [] : [`Nobody is told of ${list(missed)}.`]),
-          ...(rarely === "" ? [] : [`Found, but not always: ${rarely}.`]),
-        ].join(" ") || "Every fault is found, every time.";
+          ...(missed.length === 0 ? [] : [`Never detected: ${list(missed)}.`]),
+          ...(rarely === "" ? [] : [`Sometimes missed: ${rarely}.`]),
+        ].join(" ") || "Every fault was detected in every run.";
   return idle === 0 || idle === rules.length
     ? found
-    : `${found} ${idle} of ${rules.length} rules ${idle === 1 ? "finds" : "find"} nothing here.`;
+    : `${found} ${idle} of ${rules.length} rules detected no faults.`;
 }
 
 /** `a`, `a and b`, `a, b and c`. */

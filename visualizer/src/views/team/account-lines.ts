@@ -28,12 +28,12 @@ export function lines(ledger: Schema<"Ledger">): Line[] {
     with: tell(ledger.with),
   });
   return [
-    line("conflicts a day", (account) => estimate(account.conflicts)),
-    line("mended by hand a day", (account) => estimate(account.manualFixes)),
-    line("lost updates a day", (account) => estimate(account.lostUpdates)),
-    line("lost writes a day", (account) => estimate(account.lostWrites)),
-    line("cost a day", (account) => estimate(account.dailyCost)),
+    line("conflicts per day", (account) => estimate(account.conflicts)),
+    line("manual fixes per day", (account) => estimate(account.manualFixes)),
+    line("lost updates per day", (account) => estimate(account.lostUpdates)),
+    line("lost writes per day", (account) => estimate(account.lostWrites)),
+    line("cost per day", (account) => estimate(account.dailyCost)),
     line(`debt after ${ledger.after}`, (account) => estimate(account.totalDebt)),
-    line("budget gone on", (account) => end(account.bankruptcy)),
+    line("budget exhausted", (account) => end(account.bankruptcy)),
   ];
 }

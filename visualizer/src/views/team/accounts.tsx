@@ -9,12 +9,12 @@ export function Accounts(props: { ledger: Schema<"Ledger"> }) {
   return (
     <>
       <p className={styles.interest}>
-        {ledger.decision} costs <b>{estimate(ledger.interest)}</b> a day.{" "}
+        {ledger.decision} costs <b>{estimate(ledger.interest)}</b> per day.{" "}
         {end === null ? (
-          "Its budget lasts."
+          "The budget is never exhausted."
         ) : (
           <>
-            Its budget is gone on <b>{end}</b>.
+            The budget runs out on <b>{end}</b>.
           </>
         )}
       </p>
@@ -22,8 +22,8 @@ export function Accounts(props: { ledger: Schema<"Ledger"> }) {
         <thead>
           <tr>
             <td />
-            <th scope="col">without it</th>
-            <th scope="col">with it</th>
+            <th scope="col">baseline</th>
+            <th scope="col">with the decision</th>
           </tr>
         </thead>
         <tbody>
@@ -37,8 +37,7 @@ export function Accounts(props: { ledger: Schema<"Ledger"> }) {
         </tbody>
       </table>
       <p className={styles.small}>
-        In brackets: 95 % confidence over {ledger.seeds} seeds. Money is in the currency of the
-        decision&rsquo;s file, counted since {ledger.since}.
+        Brackets show 95 % confidence intervals over {ledger.seeds} seeds. Costs are in the currency of the decision file and accrue from {ledger.since}.
       </p>
     </>
   );

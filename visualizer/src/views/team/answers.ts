@@ -4,12 +4,12 @@ export type Item = Answer<"/api/maturity">["items"][number];
 
 /** What a team says with each number of points. */
 export const MEANINGS = [
-  "0: nothing of it",
-  "1: somebody knows how",
+  "0: not in place",
+  "1: ad hoc knowledge",
   "2: for one system",
-  "3: for those that matter most",
+  "3: for critical systems",
   "4: for all systems",
-  "5: and tried this quarter",
+  "5: also tested this quarter",
 ] as const;
 
 /** All answers with a new one: the server takes them together. */

@@ -30,12 +30,11 @@ export function Ledger() {
   });
   return (
     <Panel
-      title="Truth debt"
+      title="Truth Debt Ledger"
       flush
       side={
-        <Why about="Truth debt">
-          A shortcut is a loan: it buys time now, and costs wrong data every day. The same workload
-          runs with and without the decision, over the same seeds; the difference has a price.
+        <Why about="Truth Debt Ledger">
+          Truth debt is the ongoing cost of a design decision that trades consistency for speed. Skew runs the same workload and seeds with and without the decision and prices the difference.
         </Why>
       }
     >
@@ -44,18 +43,18 @@ export function Ledger() {
           <li key={name} className={styles.decision}>
             <div>
               <p>{decision}</p>
-              <p className={styles.small}>{principal !== "" && `bought: ${principal}`}</p>
+              <p className={styles.small}>{principal !== "" && `Benefit: ${principal}`}</p>
             </div>
             <Button
               size="xs"
               variant="default"
               loading={price.isPending && price.variables === name}
-              aria-label={`Price: ${decision}`}
+              aria-label={`Estimate cost: ${decision}`}
               onClick={() => {
                 price.mutate(name);
               }}
             >
-              Price it
+              Estimate cost
             </Button>
           </li>
         ))}
@@ -63,8 +62,7 @@ export function Ledger() {
       {price.error && <Trouble problem={price.error} />}
       {debt === null ? (
         <p className={styles.hint}>
-          Price one to see what it costs a day, and when its budget is gone. Your own decisions have
-          a file each: <code>./skew debt FILE</code>
+          Select a decision to estimate its daily cost and when its budget runs out. For your own decisions, run <code>skew debt FILE</code>
         </p>
       ) : (
         <Price key={debt} id={debt} />

@@ -40,14 +40,14 @@ export function MaturityItem(props: { item: Item; all: readonly Item[] }) {
           size="xs"
           variant="unstyled"
           className={styles.answer}
-          aria-label={`Your answer: ${item.title}`}
+          aria-label={`Self-assessment: ${item.title}`}
           value={item.source === "open" ? "" : String(item.points)}
           disabled={answer.isPending}
           onChange={(event) => {
             answer.mutate(Number(event.currentTarget.value));
           }}
           data={[
-            { value: "", label: "your answer ...", disabled: true },
+            { value: "", label: "self-assess…", disabled: true },
             ...MEANINGS.map((label, points) => ({ value: String(points), label })),
           ]}
         />

@@ -6,9 +6,9 @@ import { MaturityItem } from "./maturity-item";
 import styles from "./team.module.css";
 
 const AREAS = [
-  { area: "monitoring", title: "What you can see" },
-  { area: "alerting", title: "What wakes you in time" },
-  { area: "response", title: "What you do then" },
+  { area: "monitoring", title: "Monitoring" },
+  { area: "alerting", title: "Alerting" },
+  { area: "response", title: "Response" },
 ] as const;
 
 /** How ready the team is, by what its runs have shown and by what it says itself. */
@@ -17,13 +17,11 @@ export function Maturity(props: { score: Answer<"/api/maturity"> }) {
   const first = history[0];
   return (
     <Panel
-      title="Maturity"
+      title="Operational Maturity Score"
       flush
       side={
-        <Why about="Maturity">
-          Fifteen items of up to five points. Where drills and runs of the last 30 days tell
-          something of an item, they decide: each of the last five cases is worth a point. Elsewhere
-          your own answer counts.
+        <Why about="Operational Maturity Score">
+          Each of the 15 items scores up to 5 points. An item covered by drills or runs from the last 30 days is measured: each of the last five cases can earn a point. The other items are self-assessed.
         </Why>
       }
     >
@@ -35,7 +33,7 @@ export function Maturity(props: { score: Answer<"/api/maturity"> }) {
         <Sparkline
           label="Points by day"
           values={history.map((day) => day.points)}
-          words={first ? `since ${first.day}` : "no run has told anything yet"}
+          words={first ? `since ${first.day}` : "no runs recorded yet"}
         />
       </div>
       {AREAS.map(({ area, title }) => (

@@ -10,10 +10,10 @@ export function Price(props: { id: string }) {
   if (!data) {
     return error ? (
       <Trouble problem={error}>
-        {error.status === 404 && <p>A server keeps a price for 90 days. Ask for it again.</p>}
+        {error.status === 404 && <p>Estimates are retained for 90 days. Run this one again.</p>}
       </Trouble>
     ) : (
-      <p className={styles.hint}>Looking for it ...</p>
+      <p className={styles.hint}>Loading…</p>
     );
   }
   return (
@@ -21,13 +21,13 @@ export function Price(props: { id: string }) {
       {!data.over && <WorkProgress done={data.done} of={data.runs} what="runs" onStop={stop} />}
       {data.stoppedSeed !== null && (
         <p className={styles.small}>
-          Seed {data.stoppedSeed} is left out: a broken promise stopped its run.
+          Seed {data.stoppedSeed} is excluded: an invariant violation stopped its run.
         </p>
       )}
       {data.ledger ? (
         <Accounts ledger={data.ledger} />
       ) : (
-        <p className={styles.small}>A price is known once two seeds are done.</p>
+        <p className={styles.small}>An estimate requires at least two completed seeds.</p>
       )}
     </div>
   );

@@ -5,7 +5,7 @@ import { WORDS } from "./words";
 import { SkewMap } from "./skew-map";
 import styles from "./time.module.css";
 
-const YES_OR_NO = { "kept by NTP": (value: number) => (value === 1 ? "yes" : "no") };
+const yesOrNo = (value: number) => (value === 1 ? "yes" : "no");
 
 /** How far apart the clocks are, and which of them will go on leaving. */
 export function ClockPanels(props: { dashboard: Dashboard }) {
@@ -16,12 +16,11 @@ export function ClockPanels(props: { dashboard: Dashboard }) {
       {machines && (
         <MeasuredPanel
           panel={machines}
-          title="Clocks now"
-          words={WORDS[machines.title]}
+          words={WORDS.offsets}
           flush
           className={styles.five}
         >
-          <FigureTable panel={machines} of="machine" words={YES_OR_NO} />
+          <FigureTable panel={machines} of="node" words={{ [machines.columns.at(-1) ?? ""]: yesOrNo }} />
         </MeasuredPanel>
       )}
     </>

@@ -12,13 +12,12 @@ export function Latency(props: { panel: DashboardPanel; className: string | unde
   return (
     <MeasuredPanel
       panel={panel}
-      title="How long calls took in the last hour"
-      words={WORDS[panel.title]}
+      words={WORDS.distribution}
       className={props.className}
     >
       <ol className={styles.histogram}>
         {columns(panel.rows).map(({ label, share, height, severity }) => (
-          <li key={label} data-level={severity}>
+          <li key={label} data-level={severity} title={`${label} bucket: ${quantity(share, "share")} of requests`}>
             <span>
               {isTrouble(severity) && <Severity level={severity} iconOnly />}{" "}
               {quantity(share, "share")}
@@ -30,7 +29,7 @@ export function Latency(props: { panel: DashboardPanel; className: string | unde
           </li>
         ))}
       </ol>
-      <p className={styles.axis}>took at most so long; ∞ for those that no answer came back for</p>
+      <p className={styles.axis}>Percentage of requests in the last hour by latency bucket (upper bound; ∞ = no response)</p>
     </MeasuredPanel>
   );
 }

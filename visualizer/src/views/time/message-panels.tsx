@@ -13,11 +13,11 @@ export function MessagePanels(props: { dashboard: Dashboard }) {
     <>
       {distribution && <Latency panel={distribution} className={styles.seven} />}
       {calls && (
-        <MeasuredPanel panel={calls} words={WORDS[calls.title]} flush className={styles.five}>
+        <MeasuredPanel panel={calls} words={WORDS.percentiles} flush className={styles.five}>
           <FigureTable
             panel={{
               ...calls,
-              columns: calls.columns.map((name) => (name === "lost" ? LOST : name)),
+              columns: [...calls.columns.slice(0, -1), LOST],
             }}
             of="call"
             words={{ [LOST]: perMillion }}

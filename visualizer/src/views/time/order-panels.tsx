@@ -17,8 +17,8 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
       {gaps && (
         <MeasuredPanel
           panel={gaps}
-          title={hasCounters ? "Vector clocks" : "Events that nodes have not heard of"}
-          words={WORDS[gaps.title]}
+          title={hasCounters ? "Vector Clocks" : gaps.title}
+          words={WORDS.gaps}
           flush
           className={styles.seven}
         >
@@ -31,8 +31,7 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
               }}
             >
               {hasCounters
-                ? "Show what each has not heard of"
-                : "Show the vector clocks themselves"}
+                ? "Show gaps" : "Show vector clocks"}
             </UnstyledButton>
           )}
         </MeasuredPanel>
@@ -40,8 +39,7 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
       {nodes && (
         <MeasuredPanel
           panel={nodes}
-          title="Jumps, and effects before causes"
-          words={WORDS[nodes.title]}
+          words={WORDS.logicalClocks}
           flush
           className={styles.five}
         >

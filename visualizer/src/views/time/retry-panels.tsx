@@ -12,14 +12,13 @@ export function RetryPanels(props: { dashboard: Dashboard }) {
     <>
       {storm && (
         <div className={styles.three}>
-          <FiguresPanel panel={storm} title="Retry storm" words={WORDS[storm.title]} />
+          <FiguresPanel panel={storm} words={WORDS.retryRate} />
         </div>
       )}
       {layers && (
         <MeasuredPanel
           panel={layers}
-          title="Retries by layer"
-          words={WORDS[layers.title]}
+          words={WORDS.layers}
           flush
           className={styles.four}
         >
@@ -27,7 +26,7 @@ export function RetryPanels(props: { dashboard: Dashboard }) {
         </MeasuredPanel>
       )}
       {breakers && (
-        <MeasuredPanel panel={breakers} words={WORDS[breakers.title]} flush className={styles.five}>
+        <MeasuredPanel panel={breakers} words={WORDS.breakers} flush className={styles.five}>
           <FigureTable panel={breakers} of="calls to" />
         </MeasuredPanel>
       )}

@@ -22,14 +22,13 @@ export function SkewMap(props: { panel: DashboardPanel; className: string | unde
   return (
     <MeasuredPanel
       panel={panel}
-      title="Clocks, by how far they are from the median"
-      words={WORDS[panel.title]}
+      words={WORDS.heatmap}
       className={props.className}
     >
-      <div style={{ minHeight: 20 * panel.rows.length + 24 }}>
+      <div style={{ minHeight: 20 * panel.rows.length + 44 }}>
         {data && (
           <Heatmap
-            label="Clock offsets by machine"
+            label="Clock offsets by node"
             at={data.at}
             rows={machines(data)}
             shade={glare}
@@ -53,7 +52,7 @@ function Legend() {
             className={styles.swatch}
             style={{ background: heat(glare(offset + 0.01), scheme) }}
           />
-          {offset === 0 ? "no more than 100ms" : `${word} beyond ${duration(offset)}`}
+          {offset === 0 ? "within 100ms of the median" : `${word} above ${duration(offset)}`}
         </li>
       ))}
     </ul>

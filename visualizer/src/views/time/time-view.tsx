@@ -5,7 +5,7 @@ import { Trouble } from "../../widgets/trouble";
 import { ClockPanels } from "./clock-panels";
 import { MessagePanels } from "./message-panels";
 import { OrderPanels } from "./order-panels";
-import { WORDS } from "./words";
+import { PILLARS } from "./words";
 import { RetryPanels } from "./retry-panels";
 import styles from "./time.module.css";
 import { TimeoutPanels } from "./timeout-panels";
@@ -31,15 +31,15 @@ export default function TimeView() {
     { title: "Messages", panels: messages.panels },
     { title: "Timeouts", panels: timeouts.panels },
     { title: "Retries", panels: retries.panels },
-    { title: "Order", panels: order.panels.map(withUnheard) },
+    { title: "Ordering", panels: order.panels.map(withUnheard) },
   ];
   return (
     <div className={styles.time}>
       <h1 className="sr-only">Time health</h1>
-      <Findings topics={topics} calm="Time can be relied on." />
+      <Findings topics={topics} calm="All timing metrics are within their thresholds." />
       <div className={styles.pillars}>
-        {pillars.panels.map((panel) => (
-          <FiguresPanel key={panel.title} panel={panel} words={WORDS[panel.title]} />
+        {pillars.panels.map((panel, i) => (
+          <FiguresPanel key={panel.title} panel={panel} words={PILLARS[i]} />
         ))}
       </div>
       <div className={styles.details}>

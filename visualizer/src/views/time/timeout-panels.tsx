@@ -13,8 +13,7 @@ export function TimeoutPanels(props: { dashboard: Dashboard }) {
       {outcomes && (
         <MeasuredPanel
           panel={outcomes}
-          title="What became of calls in the last hour"
-          words={WORDS[outcomes.title]}
+          words={WORDS.outcomes}
           flush
           className={styles.five}
         >
@@ -22,14 +21,14 @@ export function TimeoutPanels(props: { dashboard: Dashboard }) {
         </MeasuredPanel>
       )}
       {ladder && (
-        <MeasuredPanel panel={ladder} words={WORDS[ladder.title]} flush className={styles.seven}>
+        <MeasuredPanel panel={ladder} words={WORDS.ladder} flush className={styles.seven}>
           <FigureTable
             panel={ladder}
             of="call"
             last={(row) => <Step {...step(row, ladder.rows)} />}
           />
           <p className={styles.remark}>
-            recommended = p99 × 2 + what the callee waits for its own callees + 100ms
+            recommended = p99 × 2 + downstream timeouts + 100ms
           </p>
         </MeasuredPanel>
       )}

@@ -4,7 +4,7 @@ import type { DashboardPanel, Row } from "../../widgets/dashboard";
 export function withGivenUp(panel: DashboardPanel): DashboardPanel {
   return {
     ...panel,
-    columns: [...panel.columns, "given up"],
+    columns: [...panel.columns, "timed out"],
     rows: panel.rows.map((row) => {
       const [sent, inTime] = row.figures;
       if (!sent || !inTime) {

@@ -7,7 +7,7 @@ export const VECTOR_CLOCKS = "max by (instance, member) (vector_clock_counter)";
 /** The panel of gaps with columns that say what they are, not only whose. */
 export function withUnheard(panel: DashboardPanel, index: number): DashboardPanel {
   return index === 0
-    ? { ...panel, columns: panel.columns.map((member) => `not heard of ${member}`) }
+    ? { ...panel, columns: panel.columns.map((member) => `unseen events from ${member}`) }
     : panel;
 }
 

@@ -1,69 +1,40 @@
 import type { Words } from "../../widgets/dashboard";
 
-const NO_CLOCK = "No clock was read yet.";
-const NO_CALLS = "Nobody has called anybody yet.";
-const NO_REQUESTS = "No requests were counted in the last minute.";
+const NO_CLOCK = "No data: no clock metrics yet.";
+const NO_CALLS = "No data: no requests yet.";
 
-/** By the panel's title. */
-export const WORDS: Readonly<Record<string, Words>> = {
-  "Clock health": {
-    why: "Good clocks on one network agree within a few milliseconds. At 100 ms the later of two writes may carry the earlier timestamp.",
-    silent: NO_CLOCK,
-  },
-  "Message reality": {
-    why: "A network that is well loses next to nothing. One in a thousand is noticed by everybody whose page needs a few dozen calls.",
-    silent: "Nobody has called anybody in the last five minutes.",
-  },
-  Order: {
-    why: "Two leaders at once means that one of them is wrong about it, and may still take writes. For a moment there is none while a new one is elected.",
-    silent: "Nobody here elects a leader or keeps a hybrid clock.",
-  },
-  Timeouts: {
-    why: "Calls that are given up have often done their work, and are done again. Below 70 % answered in time, timeouts make more trouble than they prevent.",
-    silent: NO_CALLS,
-  },
-  "Offsets from the median": {
-    why: "Each clock against the one in the middle, so that one wrong clock does not colour all others. 100 ms can change the order of two writes, 200 ms that of two people, and at 500 ms leases and locks overlap.",
-    silent: NO_CLOCK,
-  },
-  Machines: {
-    why: "Drift tells how fast a clock leaves: 50 ppm are four seconds a day, which NTP can correct; ten times as much it cannot. Whole percents are no drift: the clock was set within the last two minutes. A clock that nobody keeps right is only right by chance.",
-    silent: NO_CLOCK,
-  },
-  "Latency, by who asks whom": {
-    why: "The median tells of nobody who complains. One call in a hundred is slower than p99: a page that needs a hundred calls meets it each time.",
-    silent: NO_CALLS,
-  },
-  "Distribution, last hour": {
-    why: "All calls by how long they took. The last column is for those that no answer came back for: to their callers they took forever, and no percentile counts them.",
-    silent: NO_CALLS,
-  },
-  "Outcomes, last hour": {
-    why: "Given up is what its caller did not wait for, or what got lost: nobody can tell which. It may have come to pass all the same.",
-    silent: NO_CALLS,
-  },
-  "Timeout ladder": {
-    why: "Twice the 99th percentile leaves room for a bad minute. What the callee waits for its own callees comes on top, so that it can answer before its caller has gone. A tenth of a second is for the way. Less than that is a warning, less than half of it an alert.",
-    silent: "No timeouts are configured here.",
-  },
-  "Events of each member that a node has not heard of": {
-    why: "Each node keeps a vector clock: how many events of each member it knows. Far behind, it decides by an old picture. A whole row tells of a node that hears nobody, a column of one that nobody hears.",
-    silent: "No node here keeps a vector clock.",
-  },
-  Nodes: {
-    why: "A counter that jumps by thousands was restored or made up. Where a hybrid clock runs ahead of the wall's, a message came from the future: by the wall's clock its effect would be dated before its cause, by this much.",
-    silent: "No node here keeps a logical clock.",
-  },
-  "Retries, as a multiple of the last hour's": {
-    why: "Twice the usual share of retries is somebody's bad minute, five times is a storm that feeds itself. It falls asleep when a storm lasts: then look at the layers.",
-    silent: "Nobody has tried anything again in the last hour.",
-  },
-  Layers: {
-    why: "How many requests reach a layer for each that a user made. Retries at each of three layers multiply: three attempts each make 27.",
-    silent: NO_REQUESTS,
-  },
-  "Circuit breakers": {
-    why: "A breaker spares a callee that fails. When half of the calls fail and it is still closed, it only watches.",
-    silent: "There are no circuit breakers here.",
-  },
-};
+/** Help for the panels of the `pillars` dashboard, in the server's order. */
+export const PILLARS: readonly Words[] = [{
+why: "Synchronized clocks on one network agree within a few milliseconds. At 100 ms, the later of two writes may carry the earlier timestamp.",
+silent: NO_CLOCK},{
+why: "A healthy network loses almost no messages. Users notice 0.1 % loss when a request fans out to a few dozen calls.",
+silent: "No data: no requests in the last five minutes."},{
+why: "With two leaders, one is stale and may still accept writes. Having no leader is normal for a short time during an election.",
+silent: "No data: no node elects a leader or uses a hybrid logical clock."},{
+why: "A request that times out has often completed, so its retry duplicates work. When fewer than 70 % finish in time, timeouts cause more problems than they prevent.",
+silent: NO_CALLS}];
+
+/** Help for the detail panels. */
+export const WORDS = {heatmap: {
+why: "Offsets are relative to the median clock, so one bad clock does not distort the others. 100 ms can reorder writes, 200 ms can reorder the actions of two users, and at 500 ms leases and locks overlap.",
+silent: NO_CLOCK},offsets: {
+why: "Drift is the rate at which the offset changes, excluding clock steps. 50 ppm is about four seconds per day; NTP can correct up to 500 ppm. An unsynchronized clock drifts without bound.",
+silent: NO_CLOCK},percentiles: {
+why: "The median hides tail latency. One call in a hundred is slower than p99, so a request that fans out to a hundred calls usually includes one.",
+silent: NO_CALLS},distribution: {
+why: "All requests by latency. The last bucket counts requests that received no response; latency percentiles exclude them.",
+silent: NO_CALLS},outcomes: {
+why: "After a timeout, the caller cannot tell whether the request was slow or lost. It may still have taken effect.",
+silent: NO_CALLS},ladder: {
+why: "Twice the p99 latency leaves headroom for spikes. Downstream timeouts are added so that the callee can respond before its caller times out, plus 100 ms for the network. A timeout below the recommendation is a warning; below half of it, an alert.",
+silent: "No data: no timeouts are configured."},gaps: {
+why: "The number of events from each member (column) that a node (row) has not seen. A node with large gaps acts on stale state. A high row indicates a node that receives no updates; a high column, a node whose updates reach no peer.",
+silent: "No data: no node uses a vector clock."},logicalClocks: {
+why: "A counter that jumps by thousands was restored or forged. A hybrid logical clock (HLC) runs ahead of the wall clock after it receives a future timestamp; wall-clock time would date an effect before its cause by this amount.",
+silent: "No data: no node uses a logical clock."},retryRate: {
+why: "The retry ratio relative to the last hour. 2× indicates a transient problem, 5× a self-sustaining retry storm. A long storm raises the baseline and lowers this value, so also check the amplification per layer.",
+silent: "No data: no retries in the last hour."},layers: {
+why: "Requests that reach each layer per user request. Retries multiply: three attempts at each of three layers make 27 requests.",
+silent: "No data: no requests in the last minute."},breakers: {
+why: "A circuit breaker sheds load from a failing dependency. One that stays closed at a 50 % failure rate gives no protection.",
+silent: "No data: no circuit breakers are configured."}} satisfies Record<string, Words>;

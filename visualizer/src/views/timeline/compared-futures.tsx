@@ -1,6 +1,7 @@
 import { useElementSize } from "@mantine/hooks";
 import type { ReactNode } from "react";
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
 import { quantity } from "../../base/quantity";
 import { stopwatch } from "../../base/time";
 import { timeScale } from "../../base/time-scale";
@@ -19,7 +20,7 @@ export function ComparedFutures(props: { comparison: Comparison }) {
   const { comparison } = props;
   const { base, forked, same, divergence, measures } = comparison;
   if (same) {
-    return <p>That makes no difference: both are one history to the end.</p>;
+    return <p>No difference: the branch is identical to the baseline.</p>;
   }
   const notable = Object.entries(measures)
     .filter(([, { notable: isNotable }]) => isNotable)
@@ -31,7 +32,7 @@ export function ComparedFutures(props: { comparison: Comparison }) {
         {balance(count("better"), count("worse"))}{" "}
         {divergence && (
           <>
-            The first difference is at{" "}
+            The runs diverge at{" "}
             {stopwatch(
               Math.min(
                 Number(divergence.base?.at ?? Infinity),
@@ -47,8 +48,8 @@ export function ComparedFutures(props: { comparison: Comparison }) {
         <thead>
           <tr>
             <td />
-            <th scope="col">As it was</th>
-            <th scope="col">What if</th>
+            <th scope="col">Baseline</th>
+            <th scope="col">Branch</th>
           </tr>
         </thead>
         <tbody>
@@ -91,8 +92,8 @@ export function ComparedFutures(props: { comparison: Comparison }) {
 
 function balance(better: number, worse: number): string {
   return better + worse === 0
-    ? "What is measured came out much the same."
-    : `Of what is measured, ${better} came out better and ${worse} worse.`;
+    ? "No metric changed significantly."
+    : `${plural(better, "metric")} improved and ${worse} regressed.`;
 }
 
 /** Alerts of both, the same instants below each other. */
@@ -106,8 +107,8 @@ function Alerts(props: { comparison: Comparison }) {
   return (
     <div ref={ref} className={styles.alerts}>
       {[
-        { title: "Alerts as it was", report: base },
-        { title: "Alerts what if", report: forked },
+        { title: "Alerts in the baseline", report: base },
+        { title: "Alerts in the branch", report: forked },
       ].map(({ title, report }) => (
         <section key={title}>
           <h3>{title}</h3>
@@ -151,7 +152,7 @@ function judged(criterion: Schema<"Report">["criteria"][string] | undefined): Re
 /** The first event of a future that the other does not have. */
 function traced(event: Schema<"Traced">): string {
   if (!event) {
-    return "nothing more";
+    return "no further events";
   }
   const { at, kind, command, from, to, message, node } = event;
   const about = [command, from && to ? `${text(from)} → ${text(to)}` : "", message, node];

@@ -37,7 +37,7 @@ export function titleOf({ command, without }: Wish): string {
         (act) => `without ${/^command-\d+$/.test(act.name) ? plain(act.command) : act.name}`,
       ),
       ...(command === "" ? [] : [`with ${plain(command)}`]),
-    ].join(", ") || "the same again"
+    ].join(", ") || "no changes"
   );
 }
 

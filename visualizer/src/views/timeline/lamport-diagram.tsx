@@ -1,5 +1,6 @@
 import { useElementSize } from "@mantine/hooks";
 import { useMemo, useState } from "react";
+import { plural } from "../../base/plural";
 import { duration, type Seconds, stopwatch } from "../../base/time";
 import { type Span, timeScale } from "../../base/time-scale";
 import { type Arrow, arrowPath, type Line, lineAt, linesOf, processesOf } from "./lamport";
@@ -56,7 +57,7 @@ export function LamportDiagram(props: {
             type="button"
             style={{ top: TOP + i * row - 9 }}
             aria-pressed={name === chosen}
-            title="Only its messages"
+            title="Show only this node's messages"
             onClick={() => {
               setChosen(name === chosen ? undefined : name);
             }}
@@ -114,10 +115,10 @@ function sentence({ from, to, kind, sent, arrived, reason }: Arrow): string {
   const what = `${stopwatch(sent, 3)} ${from} → ${to}: ${kind}`;
   return arrived === undefined
     ? `${what}, lost: ${reason ?? ""}`
-    : `${what}, ${duration(arrived - sent)} on its way`;
+    : `${what}, delivered in ${duration(arrived - sent)}`;
 }
 
 function hint(arrived: number, lost: number, chosen: string | undefined): string {
-  const whose = chosen === undefined ? "" : ` of ${chosen}`;
-  return `${arrived} messages${whose} arrived, ${lost} were lost. Point at one to read it.`;
+  const whose = chosen === undefined ? "" : ` to or from ${chosen}`;
+  return `${plural(arrived, "message")}${whose} delivered, ${lost} lost. Hover over one for details.`;
 }

@@ -11,9 +11,9 @@ import styles from "./lanes.module.css";
 
 /** What the lanes of a drill are called by those who see more than others. */
 const NOTES: Readonly<Partial<Record<string, string>>> = {
-  Faults: "The truth. Whoever is on call does not see it.",
-  Alerts: "A thin line: pending. A thick one: firing.",
-  Leaders: "Who leads by its own belief; two at a time are one too many.",
+  Faults: "Injected faults, hidden from trainees.",
+  Alerts: "Thin line: pending. Thick line: firing.",
+  Leaders: "Nodes that report being leader. An overlap indicates a stale leader or split brain.",
 };
 
 /** The whole run as lanes, below the same instants of the strip. */
@@ -34,7 +34,7 @@ export function LanesPanel(props: { timeline: Timeline }) {
   }, go);
   const shown = Math.min(dragged ?? at ?? now, now);
   return (
-    <section className={styles.lanes} aria-label="What happened" {...handlers}>
+    <section className={styles.lanes} aria-label="Run timeline" {...handlers}>
       <div ref={ref} className={styles.measure}>
         <div ref={box} />
       </div>

@@ -40,9 +40,9 @@ export function lanesOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
   return [
     { title: "Faults", items: faults.map(faultItem) },
     { title: "Alerts", items: alertItems(alerts.alerts, alerts) },
-    { title: "People", items: peopleItems(marksOf(run, alerts, [])) },
+    { title: "Operators", items: peopleItems(marksOf(run, alerts, [])) },
     { title: "Leaders", items: leaderItems(run.phases) },
-    { title: "Machines", items: machineItems(run.phases) },
+    { title: "Nodes", items: machineItems(run.phases) },
   ].filter((lane) => lane.items.length > 0);
 }
 
@@ -118,7 +118,7 @@ function leaderItems(phases: readonly Phase[]): readonly Item[] {
     .sort((a, b) => a.from - b.from)
     .map(({ node, from, to }) => ({
       text: node,
-      detail: `${node} leads`,
+      detail: `${node} is leader`,
       stretches: [{ from, to, look: "leader" }],
     }));
 }

@@ -60,7 +60,7 @@ export function LogLines() {
       side={
         <SegmentedControl
           size="xs"
-          aria-label="Which lines"
+          aria-label="Log level"
           value={level}
           onChange={setLevel}
           data={[
@@ -71,7 +71,7 @@ export function LogLines() {
       }
     >
       {error && !data && <Trouble problem={error} />}
-      <ol className={styles.lines} tabIndex={0} aria-label="Lines of the log, the latest first">
+      <ol className={styles.lines} tabIndex={0} aria-label="Log lines, newest first">
         {rows(later)}
         {at !== undefined && (
           <>
@@ -80,7 +80,7 @@ export function LogLines() {
           </>
         )}
         {rows(lines.slice(later.length))}
-        {data?.lines.length === 0 && <li className={styles.none}>Nothing was logged by then.</li>}
+        {data?.lines.length === 0 && <li className={styles.none}>No log lines up to this time.</li>}
       </ol>
     </Panel>
   );

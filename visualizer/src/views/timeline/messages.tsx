@@ -41,8 +41,8 @@ export function Messages() {
   );
   if (at === undefined || second + 1 > now) {
     return (
-      <Empty title="Choose a second that has passed">
-        <p>Click on the lanes above, or</p>
+      <Empty title="Select a past time to see its messages">
+        <p>Click the timeline above, or</p>
         <button
           type="button"
           className={styles.link}
@@ -50,7 +50,7 @@ export function Messages() {
             go(Math.max(Math.floor(now) - 1, 0));
           }}
         >
-          look at the last one
+          show the most recent second
         </button>
       </Empty>
     );
@@ -61,7 +61,7 @@ export function Messages() {
   if (!data || settled !== second) {
     return (
       <p className={styles.waiting} role="status">
-        <Loader size="xs" /> The run is lived through again up to {stopwatch(second + 1, 0)}.
+        <Loader size="xs" /> Replaying the run up to {stopwatch(second + 1, 0)}.
       </p>
     );
   }
@@ -88,7 +88,7 @@ export function Messages() {
         ))}
         <SegmentedControl
           size="xs"
-          aria-label="How much time"
+          aria-label="Time range"
           value={zoom}
           onChange={setZoom}
           data={[

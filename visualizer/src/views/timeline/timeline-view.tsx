@@ -34,12 +34,12 @@ export default function TimelineView() {
               <SegmentedControl
                 size="xs"
                 className={styles.choice}
-                aria-label="What to look at"
+                aria-label="Detail view"
                 value={part}
                 onChange={setPart}
                 data={[
-                  { value: "messages", label: "Messages of this second" },
-                  { value: "what if", label: "What if …" },
+                  { value: "messages", label: "Messages" },
+                  { value: "what if", label: "What-if analysis" },
                 ]}
               />
             }

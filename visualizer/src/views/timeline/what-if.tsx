@@ -49,7 +49,7 @@ export function WhatIf() {
           });
         }}
       >
-        <Checkbox.Group label="Leave out" value={[...left]} onChange={setLeft}>
+        <Checkbox.Group label="Remove faults or actions" value={[...left]} onChange={setLeft}>
           <div className={styles.acts}>
             {data?.acts.map(({ name, at: when, command: line }) => (
               <Checkbox
@@ -59,12 +59,12 @@ export function WhatIf() {
                 label={`${stopwatch(when, 0)} ${plain(line)}`}
               />
             ))}
-            {data?.acts.length === 0 && <p className="dim">Nothing is done to this run.</p>}
+            {data?.acts.length === 0 && <p className="dim">This run has no faults or operator actions.</p>}
           </div>
         </Checkbox.Group>
         <TextInput
           size="xs"
-          label={`Add at ${stopwatch(at)}`}
+          label={`Add a command at ${stopwatch(at)}`}
           placeholder="chaos network heal"
           list={ideas}
           value={command}
@@ -78,11 +78,11 @@ export function WhatIf() {
           ))}
         </datalist>
         <Button type="submit" size="xs">
-          {isSame ? `Fork at ${stopwatch(at)}` : "Compare both futures"}
+          {isSame ? `Fork at ${stopwatch(at)}` : "Compare with baseline"}
         </Button>
       </form>
       {tried.length > 1 && (
-        <div className={styles.tried} role="group" aria-label="Futures that were tried">
+        <div className={styles.tried} role="group" aria-label="Branches">
           {tried.map(({ wish }, i) => (
             <button
               key={i}
@@ -102,8 +102,8 @@ export function WhatIf() {
       {shown?.future && (
         <>
           <p className={styles.open}>
-            <b>What if: {titleOf(shown.wish)}</b>
-            <Link href={`/sandboxes/${shown.future.id}/cluster`}>Go there</Link>
+            <b>Branch: {titleOf(shown.wish)}</b>
+            <Link href={`/sandboxes/${shown.future.id}/cluster`}>Open branch</Link>
           </p>
           {shown.future.comparison && <ComparedFutures comparison={shown.future.comparison} />}
         </>
@@ -126,8 +126,8 @@ function Comparing() {
   const percent = Math.round(100 * (data?.compared ?? 0));
   return (
     <div className={styles.waiting} role="status">
-      <p>Both futures are lived through to their end, with all their alerts: {percent} %</p>
-      <Progress value={percent} aria-label="Of both futures" />
+      <p>Running the baseline and the branch to completion: {percent} %</p>
+      <Progress value={percent} aria-label="Comparison progress" />
     </div>
   );
 }

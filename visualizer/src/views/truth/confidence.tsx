@@ -3,7 +3,7 @@ import type { DashboardPanel } from "../../widgets/dashboard";
 import { History } from "../../widgets/history";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { Severity } from "../../widgets/severity";
-import { WORDS } from "./words";
+import { CONFIDENCE } from "./words";
 import { Shares } from "./shares";
 import styles from "./truth.module.css";
 
@@ -16,12 +16,12 @@ export function Confidence(props: { panel: DashboardPanel }) {
     return null;
   }
   return (
-    <MeasuredPanel panel={panel} words={WORDS[panel.title]} className={styles.confidence}>
+    <MeasuredPanel panel={panel} words={CONFIDENCE} className={styles.confidence}>
       <p className={styles.score}>
         {quantity(score.value, score.unit)} <Severity level={score.severity} iconOnly />
       </p>
       <History reading={score} label={panel.title} />
-      <p className="dim">{`should be: ${panel.target}. It is the product of`}</p>
+      <p className="dim">{`Target: ${panel.target}. The score is the product of:`}</p>
       <Shares rows={factors} />
     </MeasuredPanel>
   );

@@ -5,19 +5,20 @@ import { Panel } from "../../widgets/panel";
 import { Question } from "./question";
 import { earlier, useTrend } from "./trend";
 import styles from "./truth.module.css";
+import { STANDUP } from "./words";
 
 /** What a team asks itself before the day begins, and whether the answers get better. */
 export function Morning(props: { panels: readonly DashboardPanel[] }) {
   const { id } = useSandbox();
   const trend = useTrend("standup");
   return (
-    <Panel title="Morning questions" flush className={styles.morning}>
+    <Panel title="Daily Standup Dashboard" flush className={styles.morning}>
       <ul>
-        {props.panels.map((panel) => {
+        {props.panels.map((panel, i) => {
           const now = panel.rows[0]?.figures[0];
           const before = trend && earlier(trend, panel.title, id);
           return (
-            <Question key={panel.title} panel={panel}>
+            <Question key={panel.title} panel={panel} words={STANDUP[i]}>
               <div>
                 {now && isMeasured(panel) && <History reading={now} label={panel.title} />}
                 <p className={styles.small} title={before?.values}>

@@ -1,22 +1,20 @@
 import type { ReactNode } from "react";
 import { quantity } from "../../base/quantity";
-import { anchor, type DashboardPanel, isMeasured, isTrouble } from "../../widgets/dashboard";
+import { anchor, type DashboardPanel, isMeasured, isTrouble, type Words } from "../../widgets/dashboard";
 import { PanelTools } from "../../widgets/panel-tools";
 import { Severity } from "../../widgets/severity";
 import styles from "./truth.module.css";
-import { WORDS } from "./words";
 
 /** A question that is asked each day, with its answers. */
-export function Question(props: { panel: DashboardPanel; children?: ReactNode }) {
-  const { panel } = props;
-  const words = WORDS[panel.title];
+export function Question(props: { panel: DashboardPanel; words: Words | undefined; children?: ReactNode }) {
+  const { panel, words } = props;
   return (
     <li id={anchor(panel.title)} className={styles.question}>
       <div>
         <h3>
           <Severity level={panel.severity} iconOnly /> {panel.title}
         </h3>
-        <p className={styles.small}>{`should be: ${panel.target}`}</p>
+        <p className={styles.small}>{`Target: ${panel.target}`}</p>
       </div>
       {isMeasured(panel) ? <Answers panel={panel} /> : <p className="dim">{words?.silent}</p>}
       {props.children}

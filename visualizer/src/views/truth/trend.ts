@@ -46,7 +46,7 @@ export function earlier(
   return last === undefined
     ? undefined
     : {
-        words: `at the end of the last run: ${last}`,
-        values: `Earlier runs, the latest last: ${values.join(", ")}`,
+        words: `End of previous run: ${last}`,
+        values: `Earlier runs, oldest first: ${values.join(", ")}`,
       };
 }

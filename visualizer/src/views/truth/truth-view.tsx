@@ -5,7 +5,7 @@ import { Trouble } from "../../widgets/trouble";
 import { Audit } from "./audit";
 import { Confidence } from "./confidence";
 import { Morning } from "./morning";
-import { WORDS } from "./words";
+import { HEALTH } from "./words";
 import styles from "./truth.module.css";
 import { Versions } from "./versions";
 
@@ -18,7 +18,7 @@ export default function TruthView() {
     const failed = [health, audit, morning].find((each) => each.error);
     return failed?.error && <Trouble problem={failed.error} retry={failed.refetch} />;
   }
-  const confidence = health.data.panels.find((panel) => panel.title === "Truth confidence");
+  const confidence = health.data.panels.at(-1);
   const panels = health.data.panels.filter((panel) => panel !== confidence);
   return (
     <div className={styles.truth}>
@@ -28,15 +28,15 @@ export default function TruthView() {
           title: panel.title,
           panels: [panel],
         }))}
-        calm="The cluster agrees with itself."
+        calm="All consistency metrics are within their thresholds."
       />
       <div className={styles.health}>
         {confidence && <Confidence panel={confidence} />}
-        {panels.map((panel) =>
+        {panels.map((panel, i) =>
           panel.form === "bars" ? (
             <Versions key={panel.title} panel={panel} />
           ) : (
-            <FiguresPanel key={panel.title} panel={panel} words={WORDS[panel.title]} />
+            <FiguresPanel key={panel.title} panel={panel} words={HEALTH[i]} />
           ),
         )}
       </div>

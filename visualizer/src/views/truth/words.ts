@@ -1,65 +1,46 @@
 import type { Words } from "../../widgets/dashboard";
 
-const NO_CONFLICTS = "No store here tells of conflicts.";
-const NO_REPLICAS = "No replica tells how late it is: there is none, or none that answers.";
-const NO_VERSIONS = "Nothing here tells its version.";
+const NO_CONFLICTS = "No data: no store node reports conflicts.";
+const NO_REPLICAS = "No data: no replica reports its lag.";
+const NO_VERSIONS = "No data: no node reports its version.";
 
-/** By the panel's title. */
-export const WORDS: Readonly<Record<string, Words>> = {
-  "Write quorum failures": {
-    why: "A write that finds no majority is refused, or it stands on too few machines to outlive a crash. One machine that restarts makes a handful of them; one in a hundred over five minutes means that a majority is out of reach for some clients.",
-    silent: "Nobody has written to a quorum in the last five minutes.",
-  },
-  "p99 consistency lag": {
-    why: "Whoever reads from a replica sees the past, by this much. People notice after a few seconds that what they just saved is gone, and save it again. A replica that applies nothing has no lag at all, so it is counted by itself.",
-    silent: NO_REPLICAS,
-  },
-  "Fork length": {
-    why: "Entries that a member without a leader has written down and cannot commit. One may be under way at any time. Two or more will contradict what the others have agreed on meanwhile, and must be thrown away.",
-    silent: "No consensus group tells of its log.",
-  },
-  "Byzantine alerts": {
-    why: "A node is put into quarantine when it says different things to different others. One is somebody's work for today. With a second, no majority can be trusted to be honest any more.",
-    silent: "No store here accuses another.",
-  },
-  "Conflicts in 24 hours": {
-    why: "Two people changed the same thing without knowing of each other. Most can be merged by a rule. Each that is left takes a person some minutes, so that fifty fill a day.",
-    silent: NO_CONFLICTS,
-  },
-  Versions: {
-    why: "Two versions at a time are a deployment under way. A third means that one was forgotten half-way, and that rules for merging may differ from node to node.",
-    silent: NO_VERSIONS,
-  },
-  "Truth confidence": {
-    why: "Each share below is 100 % when all is well, or when there is nothing of its kind, so that any of them alone can pull the product down. Below 99 % one answer in a hundred may be wrong; below 90 % do not decide anything by what the cluster says.",
-    silent: "Nothing was measured yet.",
-  },
-  "Any partitioned nodes?": {
-    why: "A member without a leader, or one that others hold for down, answers from what it knew before. There should be none when nothing is being restarted.",
-    silent: "No member tells whether it has a leader.",
-  },
-  "Any version mismatch?": {
-    why: "Nodes of two versions may read the same bytes differently. That is planned while a deployment lasts, and a surprise afterwards.",
-    silent: NO_VERSIONS,
-  },
-  "Largest replica staleness?": {
-    why: "The one replica that is farthest behind: an average over many would hide it.",
-    silent: NO_REPLICAS,
-  },
-  "Conflict backlog?": {
-    why: "Objects with several values at once, which wait for somebody to choose. Whoever reads one gets any of them.",
-    silent: NO_CONFLICTS,
-  },
-  "What is our largest clock skew?": {
-    why: "Timestamps decide which write wins. Beyond 100 ms two writes of one person can change their order; at half a second leases and certificates begin to break.",
-    silent: "No clock was read yet.",
-  },
-  "How many requests went through timeout and retry?": {
-    why: "A retry is worth its work when it succeeds. When fewer than nine in ten do, they only add load to whatever is slow already.",
-    silent: "Nobody here counts requests.",
-  },
-  "Did anybody write the same thing at the same time?": {
-    why: "Conflicts are normal wherever several places take writes. What matters in the morning is what no rule could merge.",
-    silent: NO_CONFLICTS,
-  },
-};
+/** Help for the panels of the `truth-health` dashboard, in the server's order. */
+export const HEALTH: readonly Words[] = [{
+why: "A write that misses its quorum is rejected or stored on too few nodes to survive a crash. A single restart causes a few failures; 1 % over five minutes means that some clients cannot reach a majority.",
+silent: "No data: no quorum writes in the last five minutes."},{
+why: "How stale a read from a replica can be. After a few seconds, users notice that their changes are missing and submit them again. A stopped MySQL replica reports no lag, so it is counted separately.",
+silent: NO_REPLICAS},{
+why: "Log entries that a leaderless member has appended but cannot commit. One may be in flight at any time. Two or more are likely to conflict with the majority's log and be discarded.",
+silent: "No data: no consensus group reports log metrics."},{
+why: "A node is quarantined when it sends conflicting data to different peers. Investigate one quarantined node the same day. With two, a quorum may no longer have an honest majority.",
+silent: "No data: no store node reports Byzantine fault metrics."},{
+why: "Concurrent updates to the same object in the last 24 hours. Most merge automatically. Each manual merge takes several minutes, so 50 take a working day.",
+silent: NO_CONFLICTS}];
+
+export const VERSIONS: Words = {
+why: "Two versions are normal during a rollout. A third indicates an unfinished rollout, and merge logic may differ between nodes.",
+silent: NO_VERSIONS};
+
+export const CONFIDENCE: Words = {
+why: "Each factor is 100 % when its component is healthy or absent, so any one of them can lower the score. Below 99 %, one response in a hundred may be wrong. Below 90 %, do not rely on the cluster's data.",
+silent: "No data yet."};
+
+/** Help for the panels of the `truth-audit` dashboard, in the server's order. */
+export const AUDIT: readonly Words[] = [{
+why: "A node that has no leader, or that its peers mark as down, may serve stale data. Expect none except during restarts.",
+silent: "No data: no member reports its leader status."},{
+why: "Different versions may interpret the same data differently. A mismatch is expected only during a rollout.",
+silent: NO_VERSIONS},{
+why: "The lag of the most stale replica, which an average would hide.",
+silent: NO_REPLICAS},{
+why: "Objects with siblings that await a manual merge. A read may return any of the values.",
+silent: NO_CONFLICTS}];
+
+/** Help for the panels of the `standup` dashboard, in the server's order. */
+export const STANDUP: readonly Words[] = [{
+why: "Timestamps decide which write wins. Above 100 ms, one user's consecutive writes can be reordered. At 500 ms, leases and certificate checks start to fail.",
+silent: "No data: no clock metrics yet."},{
+why: "Retries help only when they succeed. Below a 90 % success rate, they mostly add load to a service that is already slow.",
+silent: "No data: no service reports request counts."},{
+why: "Conflicts are normal when several nodes accept writes. Review those that could not be merged automatically.",
+silent: NO_CONFLICTS}];
