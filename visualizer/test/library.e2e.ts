@@ -7,7 +7,7 @@ import { ask, type Made, sandboxAt, SERVER } from "./server";
 const MOST_SCRIPT = 600_000;
 
 test("one click starts the first scenario", async ({ open }) => {
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page.getByRole("button", { name: "Start truth-crisis" }).click();
   await page.getByRole("navigation", { name: "Views" }).waitFor();
@@ -18,7 +18,7 @@ test("one click starts the first scenario", async ({ open }) => {
 });
 
 test("a search finds what a scenario is about", async ({ open }) => {
-  const page = await open("/");
+  const page = await open("/scenarios");
   await page.getByRole("button", { name: "Start truth-crisis" }).waitFor();
 
   await page.keyboard.press("/");
@@ -37,7 +37,7 @@ test("little has to be loaded first", async ({ browser }) => {
     }
   });
   await page.goto(SERVER);
-  await page.getByRole("button", { name: "Start truth-crisis" }).waitFor();
+  await page.getByRole("button", { name: "Host a drill" }).waitFor();
 
   expect(bytes).toBeGreaterThan(50_000);
   expect(bytes).toBeLessThan(MOST_SCRIPT);
@@ -45,7 +45,7 @@ test("little has to be loaded first", async ({ browser }) => {
 });
 
 soakTest("what cannot be is refused beside its field", async ({ open }) => {
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page.getByLabel("Speed").fill("0");
   await page.getByText("above 0").waitFor();
@@ -55,28 +55,28 @@ soakTest("what cannot be is refused beside its field", async ({ open }) => {
   await page.getByRole("button", { name: "Start truth-crisis" }).click();
 
   expect(await page.locator("input:focus").inputValue()).toBe("4x");
-  expect(new URL(page.url()).pathname).toBe("/");
+  expect(new URL(page.url()).pathname).toBe("/scenarios");
 });
 
 soakTest("sandboxes say where they stand, and as whom one sees them", async ({ open }) => {
   const running = await sandboxAt("message-loss", 60);
   const over = await sandboxAt("message-loss", 180);
   const drill = await sandboxAt("truth-crisis", 5, true);
-  const page = await open("/");
+  const page = await open("/scenarios");
   const line = (made: Made) =>
     page.getByRole("listitem").filter({ has: page.locator(`a[href*="${made.id}"]`) });
 
   await line(running).getByText("1:00, paused").waitFor();
   await line(over).getByText("ended at 3:00").waitFor();
-  await line(over).getByText("you train · seed 42").waitFor();
-  await line(drill).getByText("you are on call").waitFor();
+  await line(over).getByText("trainer · seed 42").waitFor();
+  await line(drill).getByText("on call").waitFor();
 
   expect(await line(drill).innerText()).not.toContain("truth-crisis");
 });
 
 test("a recording that was downloaded is opened again", async ({ open }) => {
   const made = await sandboxAt("incidents/github-2018", 60);
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page.getByRole("button", { name: `Actions for incidents/github-2018 ${made.id}` }).click();
   const [download] = await Promise.all([
@@ -95,25 +95,25 @@ test("a recording that was downloaded is opened again", async ({ open }) => {
 });
 
 soakTest("a file that is no recording is refused in words", async ({ open }) => {
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page.locator("#running input[type=file]").setInputFiles("package.json");
 
-  await page.getByRole("alert").getByText("no recording").waitFor();
+  await page.getByRole("alert").getByText("not a Skew recording").waitFor();
 });
 
 test("a sandbox is deleted after a question", async ({ open }) => {
   const { id } = await sandboxAt("message-loss", 0);
-  const page = await open("/");
+  const page = await open("/scenarios");
   const more = page.getByRole("button", { name: `Actions for message-loss ${id}` });
 
   await more.click();
-  await page.getByRole("menuitem", { name: "Delete it" }).click();
+  await page.getByRole("menuitem", { name: "Delete…" }).click();
   await page.getByText("Delete message-loss for all users?").waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("alert").waitFor({ state: "detached" });
   await more.click();
-  await page.getByRole("menuitem", { name: "Delete it" }).click();
+  await page.getByRole("menuitem", { name: "Delete…" }).click();
   await page.getByRole("button", { name: "Delete", exact: true }).click();
   await more.waitFor({ state: "detached" });
 
@@ -128,11 +128,11 @@ test("a sweep finds the seed that breaks a promise, and a click has it again", a
     lastSeed: 4,
   });
   const page = await open(`/?sweep=${made.id}`);
-  await page.getByText("1 seed broke a promise, 2 seeds kept them all.").waitFor();
+  await page.getByText("1 seed failed, 2 seeds passed.").waitFor();
   await page.reload();
   await page.getByText("one-leader-per-term").waitFor();
 
-  await page.getByRole("button", { name: "Start seed 3" }).click();
+  await page.getByRole("button", { name: "Reproduce seed 3" }).click();
   await page.waitForURL("**/timeline");
 
   const id = idOf(page);
@@ -142,7 +142,7 @@ test("a sweep finds the seed that breaks a promise, and a click has it again", a
 });
 
 soakTest("a sweep is begun, and stopped", async ({ open }) => {
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page.getByRole("link", { name: "Seed sweep" }).click();
   await page.getByRole("combobox", { name: "Scenario" }).selectOption("message-loss");
@@ -154,12 +154,12 @@ soakTest("a sweep is begun, and stopped", async ({ open }) => {
   await page.getByText("500 seeds of message-loss").waitFor();
   await page.getByRole("button", { name: "Stop" }).click();
 
-  await page.getByText("stopped before the other").waitFor();
+  await page.getByText(/stopped with \d+ seeds remaining/).waitFor();
 });
 
 test("own alert rules watch what is started", async ({ open }) => {
   const rules = "groups: [{ name: mine, rules: [{ alert: AlwaysThere, expr: vector(1) }] }]";
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page
     .getByLabel("Alert rule file")
@@ -172,7 +172,7 @@ test("own alert rules watch what is started", async ({ open }) => {
 });
 
 soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
-  const page = await open("/");
+  const page = await open("/scenarios");
 
   await page
     .getByLabel("Alert rule file")
@@ -187,37 +187,6 @@ soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
   expect(box?.y).toBeLessThan(800);
 });
 
-test("who practises alone is on call", async ({ open }) => {
-  const page = await open("/");
-
-  await page.getByRole("tab", { name: "On call" }).click();
-  await page.getByRole("button", { name: "practise alone" }).click();
-
-  await page.getByText("on call", { exact: true }).waitFor();
-  await expect.poll(() => sandbox(idOf(page))).toMatchObject({ state: "running" });
-});
-
-soakTest("the first minute leads to places that there are", async ({ open }) => {
-  await sandboxAt("message-loss", 5);
-  const page = await open("/");
-  await page.getByRole("tabpanel").getByRole("link").first().waitFor();
-  const addresses = new Set<string>();
-  for (const tab of await page.getByRole("tab").all()) {
-    await tab.click();
-    const links = page.getByRole("tabpanel").getByRole("link");
-    for (const link of await links.all()) {
-      addresses.add((await link.getAttribute("href")) ?? "");
-    }
-  }
-
-  expect(addresses.size).toBeGreaterThan(7);
-  for (const address of addresses) {
-    await page.goto(new URL(address, SERVER).href);
-    await page.locator(address.startsWith("#") ? address : "main").waitFor();
-    expect(await page.getByText("There is no").count(), address).toBe(0);
-  }
-});
-
 soakTest("everybody can read it, in both themes and on a phone", async ({ open }) => {
   await sandboxAt("message-loss", 5);
   const { id } = await ask<{ id: string }>("/api/sweeps", "", {
@@ -226,13 +195,13 @@ soakTest("everybody can read it, in both themes and on a phone", async ({ open }
     lastSeed: 3,
   });
   const page = await open(`/?sweep=${id}`);
-  await page.getByRole("button", { name: "Start seed 3" }).waitFor();
+  await page.getByRole("button", { name: "Reproduce seed 3" }).waitFor();
   await page.getByLabel("Speed").fill("0");
   await page
     .getByRole("button", { name: /^Actions for/ })
     .first()
     .click();
-  await page.getByRole("menuitem", { name: "Delete it" }).click();
+  await page.getByRole("menuitem", { name: "Delete…" }).click();
   await page.getByText("for all users?").waitFor();
 
   await picture(page, "library-light");

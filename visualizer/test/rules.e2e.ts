@@ -23,7 +23,7 @@ test(
     await choose(page, "time-jump");
     await page.getByLabel("Last seed").fill("2");
 
-    await page.getByRole("button", { name: "Judge", exact: true }).click();
+    await page.getByRole("button", { name: "Evaluate", exact: true }).click();
     await page.getByText("Detection by fault").waitFor({ timeout: PATIENCE_MILLIS });
 
     const id = idIn(page, "tuning");
@@ -62,7 +62,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
   await page.getByLabel("Runs").fill("1");
 
   await page.getByRole("button", { name: "Find blind spots" }).click();
-  await page.getByText("One blind spot").waitFor({ timeout: PATIENCE_MILLIS });
+  await page.getByText("1 blind spot").waitFor({ timeout: PATIENCE_MILLIS });
   await page.getByRole("button", { name: "Stop" }).waitFor({ state: "detached" });
 
   const told = await ask<Answer<"/api/searches/{search}">>(`/api/searches/${idIn(page, "search")}`);
@@ -83,7 +83,7 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
     buffer: Buffer.from(UP_ONLY.replace("== 0", "==")),
   });
 
-  await page.getByRole("button", { name: "Judge", exact: true }).click();
+  await page.getByRole("button", { name: "Evaluate", exact: true }).click();
 
   await page.getByText("is no PromQL").first().waitFor();
   await page.locator(".cm-lintRange-error").waitFor();
@@ -92,7 +92,7 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
 soakTest("a result that is gone says so", async ({ open }) => {
   const page = await open("/rules?tuning=00000000");
 
-  await page.getByText("A server keeps a judgement for 90 days").waitFor();
+  await page.getByText("Results are retained for 90 days").waitFor();
 });
 
 async function choose(page: Page, scenario: string): Promise<void> {

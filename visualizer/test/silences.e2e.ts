@@ -56,7 +56,7 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   await page.keyboard.press("Escape");
   await page.getByLabel("Matchers").waitFor({ state: "detached" });
 
-  await page.getByText(/fire, .* silenced$/).waitFor();
+  await page.getByText(/firing, .* silenced$/).waitFor();
   await page.getByText("silenced by ada, 5m left").first().waitFor();
   await picture(page, "silences-light");
   await page.emulateMedia({ colorScheme: "dark" });
@@ -64,7 +64,7 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   expect(await barriers(page)).toEqual([]);
 
   await panel.getByRole("button", { name: 'Expire silence severity="warn"' }).click();
-  await panel.getByText("1 over").click();
+  await panel.getByText("1 expired").click();
   await panel.getByText("expired at 3:20").waitFor();
   expect(await page.getByText(/silenced by/).count()).toBe(0);
 });

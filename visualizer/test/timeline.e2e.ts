@@ -20,15 +20,15 @@ soakTest("lanes leave room for the log", async ({ open }) => {
 test("says how far it is with comparing two futures", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 20);
   const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
-  await page.getByText("What if …").click();
-  await page.getByLabel(/^Add at/).fill("chaos network heal");
+  await page.getByText("What-if analysis").click();
+  await page.getByLabel(/^Add a command at/).fill("chaos network heal");
 
   await page.getByRole("button", { name: "Compare with baseline" }).click();
 
-  const status = page.getByRole("status").filter({ hasText: "Both futures" });
+  const status = page.getByRole("status").filter({ hasText: "Running the baseline" });
   await status.getByText(/: [1-9]\d* %/).waitFor();
   await picture(page, "timeline-comparing");
-  await page.getByText("What if: with network heal").waitFor();
+  await page.getByText("Branch: with network heal").waitFor();
   await picture(page, "timeline-compared");
   expect(await status.count()).toBe(0);
 });

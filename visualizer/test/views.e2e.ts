@@ -1,5 +1,7 @@
 import { beforeAll, describe, expect } from "vitest";
+import type { Schema } from "../src/api/client";
 import { VIEWS } from "../src/app/views";
+import { quantity } from "../src/base/quantity";
 import { barriers, drawn, picture, soakTest, test } from "./browser";
 import { ask, type Made, sandboxAt } from "./server";
 
@@ -72,7 +74,7 @@ describe.each(VIEWS)("$title", ({ name }) => {
 test("a trainer sees how a write becomes safe, also while time stands still", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 40, true);
   const path = `/sandboxes/${id}/cluster`;
-  const note = /writes .*; safe after \d.*ms, when (store|etcd)-\d.* had it too/;
+  const note = /writes .*; quorum after \d.*ms, acked by (store|etcd)-\d/;
 
   const page = await open(path, { token: tokens.trainer });
   await page.getByText(note).waitFor();
@@ -89,7 +91,9 @@ test("a trainer breaks the cluster and mends it, without a word to type", async 
   const { id, tokens } = await sandboxAt("plain-cluster", 10);
   const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.trainer });
   await drawn(page);
-  const panel = page.locator("section", { has: page.getByRole("heading", { name: "Inject a fault" }) });
+  const panel = page.locator("section", {
+    has: page.getByRole("heading", { name: "Inject a fault" }),
+  });
   const deeds = await panel.locator("button[title]").all();
   expect(deeds.length).toBeGreaterThan(1);
 
@@ -106,4 +110,56 @@ test("a trainer breaks the cluster and mends it, without a word to type", async 
   );
   expect(faults.length).toBeGreaterThanOrEqual(deeds.length - 1);
   expect(faults.filter(({ to }) => to === null)).toEqual([]);
+});
+
+test("dashboard charts have axes with units, and show values on hover and by keyboard", async ({
+  open,
+}) => {
+  const page = await open(`/sandboxes/${crisis.id}/truth`, { token: crisis.tokens.onCall });
+  const chart = page.locator("#truth-confidence-score figure");
+  const labels = (axis: string) => chart.locator(`[data-axis=${axis}] span`).allInnerTexts();
+  const { panels } = await ask<Schema<"Dashboard">>(
+    `/api/sandboxes/${crisis.id}/dashboards/truth-health?at=150`,
+    crisis.tokens.onCall,
+  );
+  const score = quantity(panels.at(-1)?.rows[0]?.figures[0]?.value ?? null, "share");
+
+  await chart.getByText("2:00").waitFor();
+  expect(await labels("time")).toEqual(expect.arrayContaining(["0:00", "2:00", "4:00"]));
+  expect(await labels("value")).toEqual(["0 %", "50 %", "100 %"]);
+
+  await chart.getByRole("img").hover();
+  expect(await chart.getByRole("tooltip").innerText()).toBe(`${score} at 2:30`);
+  await chart.getByRole("img").press("ArrowLeft");
+  await chart.getByRole("tooltip").getByText("at 2:25").waitFor();
+  expect(new URL(page.url()).search).toBe("");
+  await page.mouse.move(0, 0);
+  await chart.getByRole("tooltip").waitFor({ state: "detached" });
+});
+
+test("the clock heatmap has a time axis and hover values", async ({ open }) => {
+  const page = await open(`/sandboxes/${crisis.id}/time`, { token: crisis.tokens.onCall });
+  const heatmap = page.getByRole("figure", { name: "Clock offsets by node" });
+  await heatmap.locator("[data-axis=time]").getByText("2:00").waitFor();
+
+  await heatmap.getByRole("img").hover();
+
+  await expect.poll(() => heatmap.locator("figcaption").innerText()).toMatch(/ at 2:30: .*\d/);
+});
+
+test("panel help, which is matched by position, belongs to the server's panels", async () => {
+  const titles = async (name: string) => {
+    const path = `/api/sandboxes/${crisis.id}/dashboards/${name}`;
+    const { panels } = await ask<Schema<"Dashboard">>(path, crisis.tokens.onCall);
+    return panels.map(({ title }) => title);
+  };
+  const about = (...topics: string[]) =>
+    topics.map((topic): unknown => expect.stringContaining(topic));
+
+  expect(await titles("truth-health")).toEqual(
+    about("Quorum", "Lag", "Fork", "Byzantine", "Conflict", "Version", "Confidence"),
+  );
+  expect(await titles("truth-audit")).toEqual(about("partition", "version", "stale", "backlog"));
+  expect(await titles("standup")).toEqual(about("skew", "retry", "writes"));
+  expect(await titles("pillars")).toEqual(about("Clock", "Message", "Order", "Timeout"));
 });

@@ -21,7 +21,11 @@ export function ClockControl() {
         <span className={styles.state}>ended</span>
       ) : (
         <>
-          {reading.state !== "running" && <span className={styles.state}>{reading.state === "rushing" ? "fast-forwarding" : reading.state}</span>}
+          {reading.state !== "running" && (
+            <span className={styles.state}>
+              {reading.state === "rushing" ? "fast-forwarding" : reading.state}
+            </span>
+          )}
           {isTrainer ? <Speed /> : <span className="dim">{speedText(reading.speed)}</span>}
         </>
       )}
@@ -152,7 +156,11 @@ function Speed() {
             placeholder="Custom, such as 2.5"
             inputMode="decimal"
             value={own}
-            error={own !== "" && !(Number(own) > 0 && Number(own) <= 1e6) && "Must be above 0 and at most 1,000,000"}
+            error={
+              own !== "" &&
+              !(Number(own) > 0 && Number(own) <= 1e6) &&
+              "Must be above 0 and at most 1,000,000"
+            }
             onChange={(event) => {
               setOwn(event.currentTarget.value);
             }}

@@ -11,7 +11,12 @@ export interface Page {
 export const PAGES: readonly Page[] = [
   {
     address: "/",
-    title: "Library",
+    title: "Home",
+    component: lazy(() => import("../views/library/home-view")),
+  },
+  {
+    address: "/scenarios",
+    title: "Scenarios",
     component: lazy(() => import("../views/library/library-view")),
   },
   {

@@ -10,7 +10,10 @@ export function RoleBadge() {
   const token = tokenFor(`invitation ${id}`);
   if (!isTrainer) {
     return (
-      <span className={styles.badge} title="You can see telemetry and take operator actions. Injected faults are hidden.">
+      <span
+        className={styles.badge}
+        title="You can see telemetry and take operator actions. Injected faults are hidden."
+      >
         on call
       </span>
     );
@@ -23,9 +26,14 @@ export function RoleBadge() {
         </UnstyledButton>
       </Popover.Target>
       <Popover.Dropdown className={styles.about}>
-        <p>You can see and inject faults and control the clock. Do not share this screen with trainees.</p>
+        <p>
+          You can see and inject faults and control the clock. Do not share this screen with
+          trainees.
+        </p>
         {token === undefined ? (
-          <p className="dim">The trainee link is available in the browser tab that created this sandbox.</p>
+          <p className="dim">
+            The trainee link is available in the browser tab that created this sandbox.
+          </p>
         ) : (
           <Invitation link={invitation(id, token)} />
         )}

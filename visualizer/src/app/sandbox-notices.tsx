@@ -21,7 +21,8 @@ export function SandboxNotices(props: { problem: Problem | null }) {
       )}
       {setback !== undefined && (
         <Notice>
-          The clock moved back from {stopwatch(setback, 0)}: the server restarted and resumed from the last stored state.
+          The clock moved back from {stopwatch(setback, 0)}: the server restarted and resumed from
+          the last stored state.
         </Notice>
       )}
       {at !== undefined && at > now && (

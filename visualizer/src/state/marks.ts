@@ -46,7 +46,11 @@ export function marksOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
         node === AUDIT ? moment("act", at, message) : moment("election", at, `${node} ${message}`),
       ),
     ...run.said.map(({ at, who, claim }) =>
-      moment("claim", at, claim === null ? `${who} requested a hint` : `${who} diagnosed: ${claim}`),
+      moment(
+        "claim",
+        at,
+        claim === null ? `${who} requested a hint` : `${who} diagnosed: ${claim}`,
+      ),
     ),
   ].sort((a, b) => a.at - b.at);
 }

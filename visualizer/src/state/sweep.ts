@@ -18,7 +18,7 @@ export const NEW_SWEEP = "new";
 /** Where the library shows a sweep, or asks for one of a scenario. */
 export function sweepAddress(sweep: string, scenario?: string): string {
   const query = new URLSearchParams({ sweep, ...(scenario === undefined ? {} : { scenario }) });
-  return `/?${query.toString()}`;
+  return `/scenarios?${query.toString()}`;
 }
 
 /** Has many seeds run, and goes where one sees what comes of them. */

@@ -8,7 +8,7 @@ import { Severity } from "./severity";
 /** A few figures with what they should be, and how the one that matters most came about. */
 export function FiguresPanel(props: {
   panel: DashboardPanel;
-  
+
   words: Words | undefined;
 }) {
   const { panel } = props;
@@ -31,13 +31,7 @@ export function FiguresPanel(props: {
         </dl>
         <div className={styles.foot}>
           <p className={styles.target}>{panel.target && `Target: ${panel.target}`}</p>
-          {main && (
-            <History
-              reading={main.reading}
-              label={main.row.label}
-              isOneOfMany={panel.rows.length > 1}
-            />
-          )}
+          {main && <History reading={main.reading} label={main.row.label} />}
         </div>
       </div>
     </MeasuredPanel>

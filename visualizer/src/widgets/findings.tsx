@@ -41,11 +41,11 @@ function Calm(props: { topics: readonly Topic[]; calm: string }) {
     <p className={styles.line}>
       <span>
         <Severity level={isEarly ? "none" : "ok"} iconOnly />{" "}
-        <b>{isEarly ? `No data yet: metrics are scraped every ${SCRAPE_SECONDS} s.` : props.calm}</b>
+        <b>
+          {isEarly ? `No data yet: metrics are scraped every ${SCRAPE_SECONDS} s.` : props.calm}
+        </b>
       </span>
-      {!isEarly && silent.length > 0 && (
-        <span className="dim">No data: {silent.join(", ")}</span>
-      )}
+      {!isEarly && silent.length > 0 && <span className="dim">No data: {silent.join(", ")}</span>}
     </p>
   );
 }

@@ -5,6 +5,7 @@ import { heat } from "../base/palette";
 import { type Seconds, stopwatch } from "../base/time";
 import { prepareCanvas } from "./canvas";
 import styles from "./heatmap.module.css";
+import { TimeAxis } from "./time-axis";
 
 export interface HeatRow {
   readonly name: string;
@@ -76,6 +77,9 @@ export function Heatmap(props: {
   };
   const row = read && rows[read.row];
   const instant = read && at[read.column];
+  const [first = 0, second = first] = at;
+  // Each cell starts at its sample's time.
+  const end = first + at.length * (second - first);
   return (
     <figure className={styles.heatmap} aria-label={props.label}>
       <ol className={styles.names} aria-hidden>
@@ -90,7 +94,7 @@ export function Heatmap(props: {
           ref={canvas}
           tabIndex={0}
           role="img"
-          aria-label={`${props.label}: arrow keys read it`}
+          aria-label={`${props.label}. Use the arrow keys to read values.`}
           onKeyDown={move}
           onClick={choose}
           onPointerMove={({ nativeEvent: { offsetX, offsetY } }) => {
@@ -104,16 +108,14 @@ export function Heatmap(props: {
           }}
         />
       </div>
+      <TimeAxis span={[first, end]} format={(time) => stopwatch(time, 0)} />
       <figcaption className={styles.read} aria-live="polite">
         {row && instant !== undefined ? (
           <span>
             {row.name} at {stopwatch(instant, 0)}: <b>{text(row.values[read.column] ?? null)}</b>
           </span>
         ) : (
-          <>
-            <span>{stopwatch(at[0] ?? 0, 0)}</span>
-            <span>{stopwatch(at.at(-1) ?? 0, 0)}</span>
-          </>
+          "Hover over a cell for its value; click to select its time."
         )}
       </figcaption>
     </figure>

@@ -9,7 +9,6 @@ export function OpenFile(props: {
   /** What the file is, for those who do not see the button. */
   label?: string;
   size: NonNullable<ButtonProps["size"]>;
-  id?: string;
   title?: string;
   loading?: boolean;
   children: ReactNode;

@@ -12,15 +12,7 @@ export function Pager(props: { pages: readonly Schema<"Page">[] }) {
   const [, setInstant] = useInstant();
   const pages = props.pages.filter((page) => page.at <= at).toReversed();
   return (
-    <Panel
-      title="Notifications"
-      side={
-        <span className="dim">
-          {pages.length} sent
-        </span>
-      }
-      flush
-    >
+    <Panel title="Notifications" side={<span className="dim">{pages.length} sent</span>} flush>
       {pages.length === 0 && <p className={styles.none}>No notifications have been sent.</p>}
       <ol>
         {pages.map((page, i) => (

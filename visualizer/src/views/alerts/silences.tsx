@@ -94,7 +94,9 @@ function Silence(props: {
           matchers={silence.matchers}
           comment={silence.comment}
           about={`Recreate silence ${matchers}`}
-        >Recreate</Silencing>
+        >
+          Recreate
+        </Silencing>
       ) : (
         <End silence={silence.id} about={matchers} />
       )}
@@ -115,6 +117,8 @@ function End(props: { silence: string; about: string }) {
       onClick={() => {
         removal.mutate();
       }}
-    >Expire</Button>
+    >
+      Expire
+    </Button>
   );
 }

@@ -32,7 +32,11 @@ export function NodeDetails(props: {
         />
       }
     >
-      {node ? <About node={node} /> : <p className="dim">Select a node on the map or from the list.</p>}
+      {node ? (
+        <About node={node} />
+      ) : (
+        <p className="dim">Select a node on the map or from the list.</p>
+      )}
     </Panel>
   );
 }

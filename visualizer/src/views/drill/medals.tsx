@@ -48,8 +48,8 @@ export function Medals() {
       {score.faults.map((fault) => (
         <div key={fault.entry} className={styles.fault}>
           <p>
-            <b>{fault.class}</b> on {fault.nodes?.length ? fault.nodes.join(", ") : "all nodes"} since{" "}
-            {stopwatch(fault.began ?? 0, 0)}
+            <b>{fault.class}</b> on {fault.nodes?.length ? fault.nodes.join(", ") : "all nodes"}{" "}
+            since {stopwatch(fault.began ?? 0, 0)}
           </p>
           <Mark what="detection" mark={fault.detection} />
           <Mark what="resolution" mark={fault.resolution} />

@@ -51,7 +51,11 @@ export function Pager(props: { help: (alert: string) => void }) {
             >
               Open runbook
             </button>
-            {each.by === undefined ? <Take paging={each} /> : <span>acknowledged by {each.by}</span>}
+            {each.by === undefined ? (
+              <Take paging={each} />
+            ) : (
+              <span>acknowledged by {each.by}</span>
+            )}
             {each.silence ? (
               <span className="dim" title={each.silence.comment}>
                 silenced by {each.silence.createdBy},{" "}

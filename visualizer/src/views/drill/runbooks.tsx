@@ -201,6 +201,8 @@ function Tick(props: { runbook: string; step: number }) {
       onClick={() => {
         tick.mutate();
       }}
-    >Mark done</Button>
+    >
+      Mark done
+    </Button>
   );
 }

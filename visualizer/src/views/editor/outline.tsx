@@ -21,8 +21,7 @@ export function Outline(props: { outline: Schema<"ScenarioOutline"> }) {
           .map(([role, count]) => `${count} ${role}`)
           .join(", ")}
         . {expectations === 0 ? "It defines no expectations." : null}
-        {expectations > 0 &&
-          `It checks ${plural(expectations, "expectation")}.`}
+        {expectations > 0 && `It checks ${plural(expectations, "expectation")}.`}
       </p>
       <div ref={box} className={styles.axis} aria-hidden>
         {ticks(scale.span, width / LABEL_WIDTH)

@@ -40,7 +40,7 @@ export const PROMQL_EXAMPLES: readonly Example[] = [
 export const SQL_EXAMPLES: readonly Example[] = [
   {
     about: "Entities with multiple versions",
-    query: `-- 1. Conflict Detection
+    query: `-- Conflict Detection
 WITH conflict_pairs AS (
     SELECT entity_id,
            COUNT(DISTINCT value_hash) as versions,
@@ -63,7 +63,7 @@ FROM conflicts;`,
   },
   {
     about: "Replication lag by region",
-    query: `-- 2. Replication Lag by Region
+    query: `-- Replication Lag by Region
 SELECT
     replica_region,
     MAX(master_timestamp - replica_timestamp) as max_lag_ms,
@@ -77,7 +77,7 @@ ORDER BY max_lag_ms DESC;`,
   },
   {
     about: "Version skew (known defect)",
-    query: `-- 3. Version Skew Detection
+    query: `-- Version Skew Detection
 SELECT
     app_version,
     COUNT(DISTINCT node_id) as node_count,
@@ -90,20 +90,20 @@ HAVING COUNT(DISTINCT app_version) > 1;`,
   },
   {
     about: "Maximum clock skew in 24 hours",
-    query: `-- Query 1: Max clock skew
+    query: `-- Max clock skew
 SELECT MAX(abs(offset_ms)) FROM ntp_metrics
 WHERE time > NOW() - INTERVAL '24 hours';`,
   },
   {
     about: "Timeout-retry loops",
-    query: `-- Query 2: Timeout loops
+    query: `-- Timeout loops
 SELECT COUNT(*) FROM requests
 WHERE status = 'timeout' AND retry_count > 0
 AND time > NOW() - INTERVAL '24 hours';`,
   },
   {
     about: "Concurrent writes",
-    query: `-- Query 3: Concurrent writes
+    query: `-- Concurrent writes
 SELECT entity_id, COUNT(DISTINCT node_id)
 FROM writes
 WHERE time > NOW() - INTERVAL '24 hours'

@@ -126,7 +126,8 @@ function Graph(props: { table: SeriesTable }) {
     <div className={styles.graph}>
       {series.length > MOST_LINES && (
         <p className="dim">
-          Showing the first {MOST_LINES} of {series.length} series. Aggregate them or switch to the table.
+          Showing the first {MOST_LINES} of {series.length} series. Aggregate them or switch to the
+          table.
         </p>
       )}
       <div className={styles.plot}>

@@ -3,7 +3,6 @@ import { useScenarios } from "../../state/scenarios";
 import { NEW_SWEEP } from "../../state/sweep";
 import { TokenForm } from "../../widgets/token-form";
 import { Trouble } from "../../widgets/trouble";
-import { FirstMinute } from "./first-minute";
 import styles from "./library.module.css";
 import { RunningSandboxes } from "./running-sandboxes";
 import { ScenarioList } from "./scenario-list";
@@ -23,7 +22,9 @@ export default function LibraryView() {
     );
   }
   return (
-    <div className={styles.library} data-sweep={sweep ?? undefined}>
+    <div className={styles.library}>
+      <title>Scenarios · Skew</title>
+      <h1 className="sr-only">Scenarios</h1>
       <div>
         {sweep === NEW_SWEEP
           ? data && (
@@ -37,12 +38,11 @@ export default function LibraryView() {
         {data ? (
           <ScenarioList scenarios={data.scenarios} />
         ) : (
-          <p className={styles.late}>The server reads its scenarios ...</p>
+          <p className={styles.late}>Loading scenarios…</p>
         )}
       </div>
-      <aside className={styles.aside}>
+      <aside>
         <RunningSandboxes />
-        <FirstMinute />
       </aside>
     </div>
   );

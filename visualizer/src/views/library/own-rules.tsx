@@ -15,7 +15,6 @@ export function OwnRules(props: {
   if (rules) {
     return (
       <Button
-        id="own-rules"
         size="sm"
         variant="light"
         title="Revert to the built-in rules"
@@ -30,7 +29,6 @@ export function OwnRules(props: {
   }
   return (
     <OpenFile
-      id="own-rules"
       size="sm"
       title="Use a Prometheus rule file in new sandboxes (default: built-in rules)"
       accept=".yaml,.yml"

@@ -106,10 +106,7 @@ function State(props: {
   }
   if (!reading) {
     return (
-      <span
-        className={styles.late}
-        title="The server restarted and is replaying this sandbox"
-      >
+      <span className={styles.late} title="The server restarted and is replaying this sandbox">
         restoring…
       </span>
     );
@@ -123,9 +120,7 @@ function CopyItems(props: { id: string }) {
   return (
     <>
       <CopyItem text={`${location.origin}/sandboxes/${id}`}>Copy link</CopyItem>
-      {token !== undefined && (
-        <CopyItem text={invitation(id, token)}>Copy trainee link</CopyItem>
-      )}
+      {token !== undefined && <CopyItem text={invitation(id, token)}>Copy trainee link</CopyItem>}
     </>
   );
 }

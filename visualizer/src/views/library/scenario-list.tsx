@@ -88,7 +88,9 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
         )}
       </div>
       {found.length === 0 && (
-        <Empty title={`No scenarios match “${search}”`}>Try a single keyword, such as partition.</Empty>
+        <Empty title={`No scenarios match “${search}”`}>
+          Try a single keyword, such as partition.
+        </Empty>
       )}
       {found.map((group) => (
         <section key={group.kind} className={styles.group}>

@@ -24,7 +24,8 @@ export function SweepForm(props: {
   return (
     <Panel title="Seed sweep" side={<CloseSweep />} className={styles.above}>
       <p className={styles.lead}>
-        Run a scenario once per seed, each with different random timing, and check its invariants and expectations.
+        Run a scenario once per seed, each with different random timing, and check its invariants
+        and expectations.
       </p>
       <form
         className={styles.sweep}

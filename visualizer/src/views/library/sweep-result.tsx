@@ -101,7 +101,9 @@ function Failures(props: { sweep: Sweep }) {
               onClick={() => {
                 again.mutate(run);
               }}
-            >Reproduce</Button>
+            >
+              Reproduce
+            </Button>
           </li>
         ))}
       </ul>

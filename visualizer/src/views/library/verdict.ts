@@ -4,8 +4,7 @@ import { plural } from "../../base/plural";
 type Sweep = Pick<Answer<"/api/sweeps/{sweep}">, "seeds" | "done" | "failed" | "over">;
 
 /** Seeds, as one says it. */
-export const count = (seeds: number) =>
-  plural(seeds, "seed");
+export const count = (seeds: number) => plural(seeds, "seed");
 
 /** What a sweep says so far. */
 export function verdict({ seeds, done, failed, over }: Sweep): string {

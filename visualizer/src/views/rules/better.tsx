@@ -38,14 +38,17 @@ export function Better(props: {
       }
     >
       {advice === "" ? (
-        <p>No other threshold or <code>for</code> duration performed better.</p>
+        <p>
+          No other threshold or <code>for</code> duration performed better.
+        </p>
       ) : (
         <>
           <pre className={styles.advice} tabIndex={0} aria-label="Recommended rules">
             {advice}
           </pre>
           <p className={styles.small}>
-            Selected on seeds {report.seeds.first} to {report.seeds.lastOfChoice}; measured on held-out seeds {report.seeds.lastOfChoice + 1} to {report.seeds.last}.
+            Selected on seeds {report.seeds.first} to {report.seeds.lastOfChoice}; measured on
+            held-out seeds {report.seeds.lastOfChoice + 1} to {report.seeds.last}.
           </p>
         </>
       )}
@@ -92,7 +95,9 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
       `  expr: ${rule.expr}`,
       `  for: ${rule.for}`,
       ...(found
-        ? [`  # ${fault}: detected ${found.found} of ${found.of} times; median time to detect ${delay(found.p50)}`]
+        ? [
+            `  # ${fault}: detected ${found.found} of ${found.of} times; median time to detect ${delay(found.p50)}`,
+          ]
         : []),
       `  # false positives: ${rule.score.falseAlarms}`,
     ];

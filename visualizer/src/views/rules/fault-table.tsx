@@ -16,7 +16,10 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
       flush
       side={
         <Why about="Detection by fault">
-          Each seed runs {scenario} with one of its faults, in rotation, and again without faults as a baseline: {runs} runs on seeds {seeds.first} to {seeds.last}. An alert that also fires in the baseline is a false positive. p50 and p95 are percentiles of the time to detect. Brackets show 95 % confidence intervals; more seeds narrow them.
+          Each seed runs {scenario} with one of its faults, in rotation, and again without faults as
+          a baseline: {runs} runs on seeds {seeds.first} to {seeds.last}. An alert that also fires
+          in the baseline is a false positive. p50 and p95 are percentiles of the time to detect.
+          Brackets show 95 % confidence intervals; more seeds narrow them.
         </Why>
       }
     >
@@ -40,7 +43,11 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
                     <Severity
                       level={found === of ? "ok" : found === 0 ? "page" : "warn"}
                       word={
-                        found === of ? "always detected" : found === 0 ? "missed" : "sometimes detected"
+                        found === of
+                          ? "always detected"
+                          : found === 0
+                            ? "missed"
+                            : "sometimes detected"
                       }
                       iconOnly
                     />{" "}

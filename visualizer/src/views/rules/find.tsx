@@ -69,7 +69,9 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
                 view: "alerts",
               });
             }}
-          >Reproduce</Button>
+          >
+            Reproduce
+          </Button>
           <CopyText text={find.scenario}>Copy scenario</CopyText>
           <Button
             size="compact-xs"

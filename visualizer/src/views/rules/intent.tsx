@@ -108,7 +108,9 @@ export function Intent(props: {
                 search.reset();
                 judge.mutate();
               }}
-            >Evaluate</Button>
+            >
+              Evaluate
+            </Button>
           </div>
         </fieldset>
         <fieldset>

@@ -29,14 +29,16 @@ export function Judgement(props: {
         <Panel title={`Running ${data.scenario}`}>
           <WorkProgress done={data.done} of={data.seeds} what="seeds" onStop={stop} />
           <p className={styles.small}>
-            Each seed runs twice: with a fault and without. You can close this tab and return to the same URL for the result.
+            Each seed runs twice: with a fault and without. You can close this tab and return to the
+            same URL for the result.
           </p>
         </Panel>
       )}
       {data.problem !== null && (
         <Panel title="No result">
           <p>
-            After {data.done} of {plural(data.seeds, "seed")}: {data.problem}. Run the evaluation again to get a result.
+            After {data.done} of {plural(data.seeds, "seed")}: {data.problem}. Run the evaluation
+            again to get a result.
           </p>
         </Panel>
       )}

@@ -45,7 +45,9 @@ export function Mistakes(props: {
       onClick={() => {
         look(mistake);
       }}
-    >Reproduce</Button>
+    >
+      Reproduce
+    </Button>
   );
   const missed = mistakes.filter(({ fault }) => fault !== null);
   const inVain = firstOfEach(mistakes.filter(({ fault }) => fault === null));

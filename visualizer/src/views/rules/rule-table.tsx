@@ -118,7 +118,9 @@ function Heard(props: {
       {!findsAnything(score) && (
         <tr>
           {first}
-          <td colSpan={4} className="dim">no faults detected</td>
+          <td colSpan={4} className="dim">
+            no faults detected
+          </td>
         </tr>
       )}
       {found.map(([fault, { recall, p50, p95 }], i) => (

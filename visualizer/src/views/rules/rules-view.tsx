@@ -59,13 +59,17 @@ function Explanation() {
     <Panel title="How rules are tested">
       <div className={styles.explanation}>
         <p>
-          <b>Evaluate</b> runs a scenario on many seeds, each with one fault and again without faults. It reports recall, time to detect and false positives for each rule, and recommends changes.
+          <b>Evaluate</b> runs a scenario on many seeds, each with one fault and again without
+          faults. It reports recall, time to detect and false positives for each rule, and
+          recommends changes.
         </p>
         <p>
-          <b>Find blind spots</b> injects random combinations of faults until the SLO is violated for two minutes without a page, then shrinks each finding to a minimal scenario.
+          <b>Find blind spots</b> injects random combinations of faults until the SLO is violated
+          for two minutes without a page, then shrinks each finding to a minimal scenario.
         </p>
         <p className="dim">
-          Both accept Prometheus rule files. You can reproduce each failing run in a sandbox and share results by URL.
+          Both accept Prometheus rule files. You can reproduce each failing run in a sandbox and
+          share results by URL.
         </p>
       </div>
     </Panel>

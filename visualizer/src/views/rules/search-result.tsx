@@ -87,7 +87,9 @@ function Tried(props: { report: Report }) {
       flush
       side={
         <Why about="Search coverage">
-          A search without findings does not prove that there are no blind spots. Each run injects one to four faults; another seed or more runs cover other combinations. An outage is an SLO violation. It is a blind spot if no alert pages within two minutes.
+          A search without findings does not prove that there are no blind spots. Each run injects
+          one to four faults; another seed or more runs cover other combinations. An outage is an
+          SLO violation. It is a blind spot if no alert pages within two minutes.
         </Why>
       }
     >

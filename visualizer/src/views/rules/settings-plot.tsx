@@ -83,7 +83,9 @@ export function SettingsPlot(props: {
                   x={isLine ? x : x + (isAtEnd ? -10 : 10)}
                   y={isLine ? y - 12 : y + 4}
                   textAnchor={isAtEnd ? "end" : isLine ? "middle" : "start"}
-                >{KIND_LABELS[mark.kind]}</text>
+                >
+                  {KIND_LABELS[mark.kind]}
+                </text>
               )}
             </g>
           );

@@ -37,7 +37,8 @@ export function Accounts(props: { ledger: Schema<"Ledger"> }) {
         </tbody>
       </table>
       <p className={styles.small}>
-        Brackets show 95 % confidence intervals over {ledger.seeds} seeds. Costs are in the currency of the decision file and accrue from {ledger.since}.
+        Brackets show 95 % confidence intervals over {ledger.seeds} seeds. Costs are in the currency
+        of the decision file and accrue from {ledger.since}.
       </p>
     </>
   );

@@ -34,7 +34,9 @@ export function Ledger() {
       flush
       side={
         <Why about="Truth Debt Ledger">
-          Truth debt is the ongoing cost of a design decision that trades consistency for speed. Skew runs the same workload and seeds with and without the decision and prices the difference.
+          Truth debt is the ongoing cost of a design decision that trades consistency for speed.
+          Skew runs the same workload and seeds with and without the decision and prices the
+          difference.
         </Why>
       }
     >
@@ -62,7 +64,8 @@ export function Ledger() {
       {price.error && <Trouble problem={price.error} />}
       {debt === null ? (
         <p className={styles.hint}>
-          Select a decision to estimate its daily cost and when its budget runs out. For your own decisions, run <code>skew debt FILE</code>
+          Select a decision to estimate its daily cost and when its budget runs out. For your own
+          decisions, run <code>skew debt FILE</code>
         </p>
       ) : (
         <Price key={debt} id={debt} />

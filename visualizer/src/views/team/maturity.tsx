@@ -1,9 +1,11 @@
 import type { Answer } from "../../api/client";
+import { LineChart } from "../../widgets/line-chart";
 import { Panel } from "../../widgets/panel";
-import { Sparkline } from "../../widgets/sparkline";
 import { Why } from "../../widgets/why";
 import { MaturityItem } from "./maturity-item";
 import styles from "./team.module.css";
+
+const DAY_SECONDS = 86_400;
 
 const AREAS = [
   { area: "monitoring", title: "Monitoring" },
@@ -14,14 +16,15 @@ const AREAS = [
 /** How ready the team is, by what its runs have shown and by what it says itself. */
 export function Maturity(props: { score: Answer<"/api/maturity"> }) {
   const { points, most, words, items, history } = props.score;
-  const first = history[0];
   return (
     <Panel
       title="Operational Maturity Score"
       flush
       side={
         <Why about="Operational Maturity Score">
-          Each of the 15 items scores up to 5 points. An item covered by drills or runs from the last 30 days is measured: each of the last five cases can earn a point. The other items are self-assessed.
+          Each of the 15 items scores up to 5 points. An item covered by drills or runs from the
+          last 30 days is measured: each of the last five cases can earn a point. The other items
+          are self-assessed.
         </Why>
       }
     >
@@ -30,11 +33,20 @@ export function Maturity(props: { score: Answer<"/api/maturity"> }) {
           {points} <span className="dim">of {most}</span>
         </p>
         <p>{words}</p>
-        <Sparkline
-          label="Points by day"
-          values={history.map((day) => day.points)}
-          words={first ? `since ${first.day}` : "no runs recorded yet"}
-        />
+        {history.length === 0 ? (
+          <p className="dim">No runs recorded yet.</p>
+        ) : (
+          <LineChart
+            label="Points by day"
+            points={history.map((each) => ({
+              at: Date.parse(each.day) / 1000,
+              value: each.points,
+            }))}
+            unit="count"
+            resolution={DAY_SECONDS}
+            formatTime={(at) => new Date(at * 1000).toISOString().slice(5, 10)}
+          />
+        )}
       </div>
       {AREAS.map(({ area, title }) => (
         <section key={area}>

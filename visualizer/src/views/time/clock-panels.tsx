@@ -14,13 +14,12 @@ export function ClockPanels(props: { dashboard: Dashboard }) {
     <>
       {offsets && <SkewMap panel={offsets} className={styles.seven} />}
       {machines && (
-        <MeasuredPanel
-          panel={machines}
-          words={WORDS.offsets}
-          flush
-          className={styles.five}
-        >
-          <FigureTable panel={machines} of="node" words={{ [machines.columns.at(-1) ?? ""]: yesOrNo }} />
+        <MeasuredPanel panel={machines} words={WORDS.offsets} flush className={styles.five}>
+          <FigureTable
+            panel={machines}
+            of="node"
+            words={{ [machines.columns.at(-1) ?? ""]: yesOrNo }}
+          />
         </MeasuredPanel>
       )}
     </>

@@ -10,14 +10,14 @@ import styles from "./time.module.css";
 export function Latency(props: { panel: DashboardPanel; className: string | undefined }) {
   const { panel } = props;
   return (
-    <MeasuredPanel
-      panel={panel}
-      words={WORDS.distribution}
-      className={props.className}
-    >
+    <MeasuredPanel panel={panel} words={WORDS.distribution} className={props.className}>
       <ol className={styles.histogram}>
         {columns(panel.rows).map(({ label, share, height, severity }) => (
-          <li key={label} data-level={severity} title={`${label} bucket: ${quantity(share, "share")} of requests`}>
+          <li
+            key={label}
+            data-level={severity}
+            title={`${label} bucket: ${quantity(share, "share")} of requests`}
+          >
             <span>
               {isTrouble(severity) && <Severity level={severity} iconOnly />}{" "}
               {quantity(share, "share")}
@@ -29,7 +29,10 @@ export function Latency(props: { panel: DashboardPanel; className: string | unde
           </li>
         ))}
       </ol>
-      <p className={styles.axis}>Percentage of requests in the last hour by latency bucket (upper bound; ∞ = no response)</p>
+      <p className={styles.axis}>
+        Percentage of requests in the last hour by latency bucket (upper bound; late = after the
+        timeout; ∞ = no response)
+      </p>
     </MeasuredPanel>
   );
 }

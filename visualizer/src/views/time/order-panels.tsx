@@ -30,19 +30,13 @@ export function OrderPanels(props: { dashboard: Dashboard }) {
                 setCounters(!hasCounters);
               }}
             >
-              {hasCounters
-                ? "Show gaps" : "Show vector clocks"}
+              {hasCounters ? "Show gaps" : "Show vector clocks"}
             </UnstyledButton>
           )}
         </MeasuredPanel>
       )}
       {nodes && (
-        <MeasuredPanel
-          panel={nodes}
-          words={WORDS.logicalClocks}
-          flush
-          className={styles.five}
-        >
+        <MeasuredPanel panel={nodes} words={WORDS.logicalClocks} flush className={styles.five}>
           <FigureTable panel={nodes} of="node" />
         </MeasuredPanel>
       )}

@@ -16,12 +16,7 @@ export function RetryPanels(props: { dashboard: Dashboard }) {
         </div>
       )}
       {layers && (
-        <MeasuredPanel
-          panel={layers}
-          words={WORDS.layers}
-          flush
-          className={styles.four}
-        >
+        <MeasuredPanel panel={layers} words={WORDS.layers} flush className={styles.four}>
           <FigureTable panel={layers} of="layer" />
         </MeasuredPanel>
       )}

@@ -20,11 +20,7 @@ export function SkewMap(props: { panel: DashboardPanel; className: string | unde
   const now = panel.rows[0]?.figures.at(-1)?.query ?? "";
   const { data } = useSeries(now, 60);
   return (
-    <MeasuredPanel
-      panel={panel}
-      words={WORDS.heatmap}
-      className={props.className}
-    >
+    <MeasuredPanel panel={panel} words={WORDS.heatmap} className={props.className}>
       <div style={{ minHeight: 20 * panel.rows.length + 44 }}>
         {data && (
           <Heatmap

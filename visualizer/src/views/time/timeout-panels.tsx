@@ -11,12 +11,7 @@ export function TimeoutPanels(props: { dashboard: Dashboard }) {
   return (
     <>
       {outcomes && (
-        <MeasuredPanel
-          panel={outcomes}
-          words={WORDS.outcomes}
-          flush
-          className={styles.five}
-        >
+        <MeasuredPanel panel={outcomes} words={WORDS.outcomes} flush className={styles.five}>
           <FigureTable panel={withGivenUp(outcomes)} of="call" />
         </MeasuredPanel>
       )}
@@ -27,9 +22,7 @@ export function TimeoutPanels(props: { dashboard: Dashboard }) {
             of="call"
             last={(row) => <Step {...step(row, ladder.rows)} />}
           />
-          <p className={styles.remark}>
-            recommended = p99 × 2 + downstream timeouts + 100ms
-          </p>
+          <p className={styles.remark}>recommended = p99 × 2 + downstream timeouts + 100ms</p>
         </MeasuredPanel>
       )}
     </>

@@ -59,7 +59,9 @@ export function WhatIf() {
                 label={`${stopwatch(when, 0)} ${plain(line)}`}
               />
             ))}
-            {data?.acts.length === 0 && <p className="dim">This run has no faults or operator actions.</p>}
+            {data?.acts.length === 0 && (
+              <p className="dim">This run has no faults or operator actions.</p>
+            )}
           </div>
         </Checkbox.Group>
         <TextInput

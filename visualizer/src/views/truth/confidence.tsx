@@ -20,7 +20,7 @@ export function Confidence(props: { panel: DashboardPanel }) {
       <p className={styles.score}>
         {quantity(score.value, score.unit)} <Severity level={score.severity} iconOnly />
       </p>
-      <History reading={score} label={panel.title} />
+      <History reading={score} label={product.label} />
       <p className="dim">{`Target: ${panel.target}. The score is the product of:`}</p>
       <Shares rows={factors} />
     </MeasuredPanel>

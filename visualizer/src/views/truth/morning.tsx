@@ -20,7 +20,9 @@ export function Morning(props: { panels: readonly DashboardPanel[] }) {
           return (
             <Question key={panel.title} panel={panel} words={STANDUP[i]}>
               <div>
-                {now && isMeasured(panel) && <History reading={now} label={panel.title} />}
+                {now && isMeasured(panel) && (
+                  <History reading={now} label={panel.rows[0]?.label ?? panel.title} />
+                )}
                 <p className={styles.small} title={before?.values}>
                   {before?.words}
                 </p>

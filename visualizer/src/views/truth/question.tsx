@@ -1,12 +1,22 @@
 import type { ReactNode } from "react";
 import { quantity } from "../../base/quantity";
-import { anchor, type DashboardPanel, isMeasured, isTrouble, type Words } from "../../widgets/dashboard";
+import {
+  anchor,
+  type DashboardPanel,
+  isMeasured,
+  isTrouble,
+  type Words,
+} from "../../widgets/dashboard";
 import { PanelTools } from "../../widgets/panel-tools";
 import { Severity } from "../../widgets/severity";
 import styles from "./truth.module.css";
 
 /** A question that is asked each day, with its answers. */
-export function Question(props: { panel: DashboardPanel; words: Words | undefined; children?: ReactNode }) {
+export function Question(props: {
+  panel: DashboardPanel;
+  words: Words | undefined;
+  children?: ReactNode;
+}) {
   const { panel, words } = props;
   return (
     <li id={anchor(panel.title)} className={styles.question}>

@@ -1,0 +1,51 @@
+import { Link, Redirect, useSearchParams } from "wouter";
+import { plural } from "../../base/plural";
+import { useScenarios } from "../../state/scenarios";
+import { sweepAddress } from "../../state/sweep";
+import { TokenForm } from "../../widgets/token-form";
+import { Trouble } from "../../widgets/trouble";
+import styles from "./home.module.css";
+import { ControlOverHttp, ReplayIncident, TrainOnCall, ValidateAlerts } from "./jobs";
+import { RunningSandboxes } from "./running-sandboxes";
+
+/** The landing page: one card per job, next to the existing sandboxes. */
+export default function HomeView() {
+  const { data, error, refetch } = useScenarios();
+  const [search] = useSearchParams();
+  const sweep = search.get("sweep");
+  if (sweep !== null) {
+    // Links to sweeps from earlier releases point here.
+    return <Redirect to={sweepAddress(sweep, search.get("scenario") ?? undefined)} replace />;
+  }
+  if (error) {
+    return (
+      <Trouble problem={error} retry={refetch}>
+        {error.status === 401 && <TokenForm holder="server" />}
+      </Trouble>
+    );
+  }
+  const scenarios = data?.scenarios ?? [];
+  return (
+    <div className={styles.home}>
+      <header className={styles.intro}>
+        <h1>Rehearse distributed-system failures</h1>
+        <p>
+          Each sandbox is a simulated cluster in virtual time. The same scenario and seed reproduce
+          the same run.{" "}
+          <Link href="/scenarios">
+            Browse all {data ? plural(scenarios.length, "scenario") : "scenarios"}
+          </Link>
+        </p>
+      </header>
+      <div className={styles.jobs} aria-busy={!data}>
+        <TrainOnCall scenarios={scenarios} />
+        <ValidateAlerts />
+        <ReplayIncident scenarios={scenarios} />
+        <ControlOverHttp />
+      </div>
+      <aside>
+        <RunningSandboxes />
+      </aside>
+    </div>
+  );
+}

@@ -1,0 +1,171 @@
+import { Button, NativeSelect } from "@mantine/core";
+import { type ReactNode, useId, useState } from "react";
+import { Link } from "wouter";
+import type { Schema } from "../../api/client";
+import { type Start, USUAL_SPEED, useStart } from "../../state/start";
+import { tokenFor } from "../../state/tokens";
+import { CopyText } from "../../widgets/copy-text";
+import { Trouble } from "../../widgets/trouble";
+import styles from "./home.module.css";
+import { FIRST, shortName } from "./kinds";
+
+type Scenarios = readonly Schema<"Scenario">[];
+
+const SEED = 42;
+
+export function TrainOnCall(props: { scenarios: Scenarios }) {
+  const [scenario, setScenario] = useState(FIRST);
+  return (
+    <Job
+      title="Train on-call engineers"
+      summary="Trainees get paged, diagnose hidden faults from dashboards and a terminal, and finish with a score and a debrief."
+    >
+      <ScenarioPicker
+        label="Drill"
+        kind="drills"
+        scenarios={props.scenarios}
+        value={scenario}
+        onChange={setScenario}
+      />
+      <div className={styles.actions}>
+        <StartButton isPrimary start={{ scenario, drill: true }}>
+          Host a drill
+        </StartButton>
+        <StartButton start={{ scenario, drill: true, alone: true, speed: 1 }}>
+          Practice solo
+        </StartButton>
+        <a href="/operations">On-call handbook</a>
+      </div>
+    </Job>
+  );
+}
+
+export function ValidateAlerts() {
+  return (
+    <Job
+      title="Validate alerts"
+      summary="Test your Prometheus alerting rules against injected faults before you rely on them in production."
+    >
+      <ul className={styles.points}>
+        <li>Measure recall, time to detect and false positives.</li>
+        <li>Get recommended thresholds.</li>
+        <li>Find outages that trigger no page.</li>
+      </ul>
+      <div className={styles.actions}>
+        <Button component={Link} href="/rules" size="xs">
+          Evaluate alert rules
+        </Button>
+        <StartButton start={{ scenario: FIRST, view: "alerts" }}>Watch alerts fire</StartButton>
+      </div>
+    </Job>
+  );
+}
+
+export function ReplayIncident(props: { scenarios: Scenarios }) {
+  const [scenario, setScenario] = useState("incidents/github-2018");
+  return (
+    <Job
+      title="Replay an incident"
+      summary="Reproduce an outage from a public postmortem, then fork the run to see how a different response would have turned out."
+    >
+      <ScenarioPicker
+        label="Incident"
+        kind="incidents"
+        scenarios={props.scenarios}
+        value={scenario}
+        onChange={setScenario}
+      />
+      <div className={styles.actions}>
+        <StartButton isPrimary start={{ scenario, view: "timeline" }}>
+          Replay incident
+        </StartButton>
+        <Link href={`/editor?from=${encodeURIComponent(scenario)}`}>Edit a copy</Link>
+      </div>
+    </Job>
+  );
+}
+
+export function ControlOverHttp() {
+  const command = [
+    `curl ${location.origin}/api/sandboxes`,
+    ...(tokenFor("server") === undefined ? [] : ['-H "Authorization: Bearer $SKEW_TOKEN"']),
+    `-d '${JSON.stringify({ scenario: FIRST, seed: SEED, speed: USUAL_SPEED })}'`,
+  ].join(" \\\n  ");
+  return (
+    <Job
+      title="Control over HTTP"
+      summary="Create sandboxes, inject faults, advance virtual time and run PromQL queries from scripts or CI."
+    >
+      <div className={styles.command}>
+        <pre>{command}</pre>
+        <CopyText text={command}>Copy command</CopyText>
+      </div>
+      <div className={styles.actions}>
+        <Button component="a" href="/docs" size="xs">
+          API reference
+        </Button>
+        <StartButton start={{ scenario: FIRST }}>Create sandbox</StartButton>
+        <a href="/openapi.json">OpenAPI spec</a>
+      </div>
+    </Job>
+  );
+}
+
+function Job(props: { title: string; summary: string; children: ReactNode }) {
+  const id = useId();
+  return (
+    <section className={styles.job} aria-labelledby={id}>
+      <h2 id={id}>{props.title}</h2>
+      <p>{props.summary}</p>
+      {props.children}
+    </section>
+  );
+}
+
+/** Selects one of the valid scenarios of a kind, and shows what it teaches. */
+function ScenarioPicker(props: {
+  label: string;
+  kind: string;
+  scenarios: Scenarios;
+  value: string;
+  onChange: (name: string) => void;
+}) {
+  const choices = props.scenarios.filter(({ kind, problem }) => kind === props.kind && !problem);
+  return (
+    <NativeSelect
+      size="xs"
+      label={props.label}
+      description={choices.find(({ name }) => name === props.value)?.teaches}
+      inputWrapperOrder={["label", "input", "description"]}
+      classNames={{ description: styles.teaches ?? "" }}
+      data={choices.map((each) => ({ value: each.name, label: shortName(each, choices) }))}
+      value={props.value}
+      onChange={(event) => {
+        props.onChange(event.currentTarget.value);
+      }}
+    />
+  );
+}
+
+function StartButton(props: { start: Omit<Start, "seed">; isPrimary?: boolean; children: string }) {
+  const start = useStart();
+  return (
+    <>
+      <Button
+        size="xs"
+        variant={props.isPrimary ? "filled" : "default"}
+        loading={start.isPending}
+        onClick={() => {
+          start.mutate({ ...props.start, seed: SEED });
+        }}
+      >
+        {props.children}
+      </Button>
+      {start.error && (
+        <div className={styles.error}>
+          <Trouble problem={start.error} />
+        </div>
+      )}
+    </>
+  );
+}

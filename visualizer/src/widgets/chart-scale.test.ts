@@ -1,0 +1,38 @@
+import { expect, it } from "vitest";
+import { linePath, nearest, valueText, valueTicks } from "./chart-scale";
+
+const points = (...values: (number | null)[]) => values.map((value, i) => ({ at: 10 * i, value }));
+
+it("covers zero and every value with round ticks", () => {
+  expect(valueTicks([3, 87], "count")).toEqual([0, 50, 100]);
+  expect(valueTicks([0.002, 0.01], "share")).toEqual([0, 0.005, 0.01]);
+  expect(valueTicks([-0.3, 0.1], "offset-seconds")).toEqual([-0.4, -0.2, 0, 0.2]);
+});
+
+it("uses whole minutes for long durations and integers for counts", () => {
+  expect(valueTicks([230], "seconds")).toEqual([0, 120, 240]);
+  expect(valueTicks([1], "count")).toEqual([0, 1]);
+});
+
+it("has an axis for a flat or empty series", () => {
+  expect(valueTicks([0, 0], "share")).toEqual([0, 0.5, 1]);
+  expect(valueTicks([], "count")).toEqual([0, 1]);
+});
+
+it("ends a percentage axis at 100 % despite rounding errors", () => {
+  expect(valueTicks([1 + Number.EPSILON], "share")).toEqual([0, 0.5, 1]);
+});
+
+it("places samples by time and signed value", () => {
+  expect(linePath(points(-2, 0, 2), [0, 40], [-2, 2])).toBe("M0 100h0L25 50L50 0");
+});
+
+it("leaves gaps where there is no data", () => {
+  expect(linePath(points(1, null, 1), [0, 20], [0, 1])).toBe("M0 0h0M100 0h0");
+  expect(valueText({ at: 0, value: null }, "share")).toBe("no data");
+});
+
+it("finds the sample closest to the pointer", () => {
+  expect([-5, 14, 16, 99].map((at) => nearest(points(1, 2, 3), at))).toEqual([0, 1, 2, 2]);
+  expect(nearest([], 0)).toBe(-1);
+});

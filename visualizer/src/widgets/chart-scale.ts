@@ -1,0 +1,62 @@
+import { quantity } from "../base/quantity";
+import { STEPS } from "../base/time-scale";
+
+/** A sample of a chart; `value` is null where there is no data. */
+export interface Point {
+  readonly at: number;
+  readonly value: number | null;
+}
+
+export type Extent = readonly [low: number, high: number];
+
+/** Where a value lies in an extent, from 0 to 100. */
+export function percent(value: number, [low, high]: Extent): number {
+  return Math.round((1000 * (value - low)) / (high - low || 1)) / 10;
+}
+
+/** Round, evenly spaced ticks that cover zero and all values, lowest first. */
+export function valueTicks(values: readonly number[], unit: string): number[] {
+  const low = Math.min(0, ...values);
+  const highest = Math.max(0, ...values);
+  const high = highest === low ? 1 : highest;
+  const step = roundStep((high - low) / 2, unit);
+  // The tolerance keeps a rounding error from adding a tick.
+  const first = Math.floor(low / step + 1e-9);
+  const last = Math.ceil(high / step - 1e-9);
+  return Array.from({ length: last - first + 1 }, (_, i) => (first + i) * step);
+}
+
+function roundStep(least: number, unit: string): number {
+  const power = 10 ** Math.floor(Math.log10(least));
+  const steps = [
+    ...(unit.endsWith("seconds") && least > 1 ? STEPS : []),
+    ...[1, 2, 5].map((factor) => factor * power),
+  ];
+  const step = steps.find((each) => each >= least * (1 - 1e-9)) ?? 10 * power;
+  return unit === "count" ? Math.max(step, 1) : step;
+}
+
+/** An SVG path in a 100 by 100 box, with gaps where there is no data. */
+export function linePath(points: readonly Point[], x: Extent, y: Extent): string {
+  return points
+    .map(({ at, value }, i) => {
+      if (value === null) {
+        return "";
+      }
+      const place = `${percent(at, x)} ${percent(value, [y[1], y[0]])}`;
+      // A sample between two gaps is a dot: a zero-length line with round caps.
+      return typeof points[i - 1]?.value === "number" ? `L${place}` : `M${place}h0`;
+    })
+    .join("");
+}
+
+/** The index of the sample closest to a time; -1 if there are none. */
+export function nearest(points: readonly Point[], at: number): number {
+  const distances = points.map((point) => Math.abs(point.at - at));
+  return distances.indexOf(Math.min(...distances));
+}
+
+/** A sample's value with its unit. */
+export function valueText({ value }: Point, unit: string): string {
+  return value === null ? "no data" : quantity(value, unit);
+}

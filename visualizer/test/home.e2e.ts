@@ -1,0 +1,108 @@
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import type { Answer, Schema } from "../src/api/client";
+import { barriers, drawn, picture, soakTest, test } from "./browser";
+import { ask, type Made, sandboxAt, SERVER } from "./server";
+
+test("the home page shows four jobs and the sandboxes, and links to all scenarios", async ({
+  open,
+}) => {
+  const { id } = await sandboxAt("message-loss", 0);
+  const { scenarios } = await ask<Answer<"/api/scenarios">>("/api/scenarios");
+  const page = await open("/");
+  await page.locator(`a[href*="${id}"]`).waitFor();
+
+  expect(await page.locator("main h2").allInnerTexts()).toEqual([
+    "Train on-call engineers",
+    "Validate alerts",
+    "Replay an incident",
+    "Control over HTTP",
+    "Sandboxes",
+  ]);
+
+  await page.getByRole("link", { name: `Browse all ${scenarios.length} scenarios` }).click();
+  await page.getByLabel("Search scenarios").waitFor();
+  expect(await page.getByRole("button", { name: /^Start / }).count()).toBe(scenarios.length);
+});
+
+test("a hosted drill starts paused, with a trainee link", async ({ open }) => {
+  const page = await open("/");
+
+  await page.getByRole("combobox", { name: "Drill" }).selectOption("drills/split-brain");
+  await page.getByRole("button", { name: "Host a drill" }).click();
+
+  expect(await opened(page, "drill")).toMatchObject({ state: "paused" });
+  expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
+  expect(await page.title()).toContain("split-brain");
+});
+
+test("solo practice starts a running drill in the on-call role", async ({ open }) => {
+  const page = await open("/");
+
+  await page.getByRole("button", { name: "Practice solo" }).click();
+
+  expect(await opened(page, "drill")).toMatchObject({ state: "running", speed: 1 });
+  await page.getByText("on call", { exact: true }).waitFor();
+});
+
+test("the selected incident opens on its timeline", async ({ open }) => {
+  const page = await open("/");
+
+  await page.getByRole("combobox", { name: "Incident" }).selectOption("incidents/gitlab-2017");
+  await page.getByRole("button", { name: "Replay incident" }).click();
+
+  expect((await opened(page, "timeline")).scenario).toContain("gitlab-2017");
+});
+
+test("the example request and every link work", async ({ open }) => {
+  const page = await open("/");
+  const command = await page.locator("pre").innerText();
+  const [, url, body = ""] = /^curl (\S+).*-d '(.*)'$/s.exec(command) ?? [];
+
+  expect(url).toBe(`${SERVER}/api/sandboxes`);
+  const { id } = await ask<Made>("/api/sandboxes", "", JSON.parse(body));
+  expect((await fetch(`${SERVER}/api/sandboxes/${id}`, { method: "DELETE" })).ok).toBe(true);
+  for (const link of await page.getByRole("region").getByRole("link").all()) {
+    const href = (await link.getAttribute("href")) ?? "";
+    expect((await fetch(SERVER + href)).status, href).toBe(200);
+  }
+  await page.getByRole("link", { name: "Evaluate alert rules" }).click();
+  await page.getByRole("button", { name: "Evaluate", exact: true }).waitFor();
+});
+
+soakTest.for([
+  ["Watch alerts fire", "alerts"],
+  ["Create sandbox", "cluster"],
+] as const)("%s opens the %s view", async ([name, view], { open }) => {
+  const page = await open("/");
+
+  await page.getByRole("button", { name }).click();
+
+  expect(await opened(page, view)).toMatchObject({ scenario: "truth-crisis", state: "running" });
+});
+
+soakTest("a sweep link from an earlier release keeps its scenario", async ({ open }) => {
+  const page = await open("/?sweep=new&scenario=message-loss");
+
+  expect(await page.getByRole("combobox", { name: "Scenario" }).inputValue()).toBe("message-loss");
+});
+
+soakTest("the home page is accessible in both themes and fits a phone", async ({ open }) => {
+  const page = await open("/");
+  await drawn(page);
+  await picture(page, "home-light");
+  expect(await barriers(page)).toEqual([]);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await picture(page, "home-dark");
+  expect(await barriers(page, "color-contrast")).toEqual([]);
+
+  await page.setViewportSize({ width: 390, height: 800 });
+  await picture(page, "home-phone");
+  expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
+});
+
+/** Waits for a sandbox view to open and returns the sandbox's state. */
+async function opened(page: Page, view: string): Promise<Schema<"Sandbox">> {
+  await page.waitForURL(`**/sandboxes/*/${view}`);
+  return ask(`/api/sandboxes/${/sandboxes\/(\w+)/.exec(page.url())?.[1] ?? ""}`);
+}
