@@ -180,7 +180,7 @@ soakTest("rules that cannot be read are refused in sight", async ({ open }) => {
   await page.getByRole("button", { name: "mine.yaml" }).waitFor();
   await page.getByRole("button", { name: "Start unsafe/votes-not-persisted" }).click();
 
-  const refusal = page.getByText("the rules cannot be read");
+  const refusal = page.getByText("invalid rules");
   await refusal.waitFor();
   const box = await refusal.boundingBox();
   expect(box?.y).toBeGreaterThan(0);

@@ -24,7 +24,7 @@ test(
     await page.getByLabel("Last seed").fill("2");
 
     await page.getByRole("button", { name: "Evaluate", exact: true }).click();
-    await page.getByText("Detection by fault").waitFor({ timeout: PATIENCE_MILLIS });
+    await page.getByText("Recall and time to detect").waitFor({ timeout: PATIENCE_MILLIS });
 
     const id = idIn(page, "tuning");
     const told = await ask<Answer<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
@@ -85,7 +85,7 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
 
   await page.getByRole("button", { name: "Evaluate", exact: true }).click();
 
-  await page.getByText("is no PromQL").first().waitFor();
+  await page.getByText("invalid PromQL").first().waitFor();
   await page.locator(".cm-lintRange-error").waitFor();
 });
 

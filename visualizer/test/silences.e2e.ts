@@ -28,7 +28,7 @@ test("whoever is on call silences what pages, by keys alone", async ({ open }) =
   await page.getByLabel("Comment").fill("known");
   await page.getByLabel("Comment").press("Enter");
 
-  await clock.getByText("silenced by somebody, 10m left").waitFor();
+  await clock.getByText("silenced by anonymous, 10m left").waitFor();
   expect(await page.title()).not.toContain("ClockSkewHigh");
   const { silences } = await told();
   expect(silences).toMatchObject([{ from: CRISIS_SECONDS, until: 800, comment: "known" }]);

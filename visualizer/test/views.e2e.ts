@@ -119,7 +119,7 @@ test("dashboard charts have axes with units, and show values on hover and by key
   const chart = page.locator("#truth-confidence-score figure");
   const labels = (axis: string) => chart.locator(`[data-axis=${axis}] span`).allInnerTexts();
   const { panels } = await ask<Schema<"Dashboard">>(
-    `/api/sandboxes/${crisis.id}/dashboards/truth-health?at=150`,
+    `/api/sandboxes/${crisis.id}/dashboards/truth-health?at=90`,
     crisis.tokens.onCall,
   );
   const score = quantity(panels.at(-1)?.rows[0]?.figures[0]?.value ?? null, "share");
@@ -128,10 +128,11 @@ test("dashboard charts have axes with units, and show values on hover and by key
   expect(await labels("time")).toEqual(expect.arrayContaining(["0:00", "2:00", "4:00"]));
   expect(await labels("value")).toEqual(["0 %", "50 %", "100 %"]);
 
-  await chart.getByRole("img").hover();
-  expect(await chart.getByRole("tooltip").innerText()).toBe(`${score} at 2:30`);
+  const box = await chart.getByRole("img").boundingBox();
+  await chart.getByRole("img").hover({ position: { x: 0.3 * (box?.width ?? 0), y: 10 } });
+  expect(await chart.getByRole("tooltip").innerText()).toBe(`${score} at 1:30`);
   await chart.getByRole("img").press("ArrowLeft");
-  await chart.getByRole("tooltip").getByText("at 2:25").waitFor();
+  await chart.getByRole("tooltip").getByText("at 1:15").waitFor();
   expect(new URL(page.url()).search).toBe("");
   await page.mouse.move(0, 0);
   await chart.getByRole("tooltip").waitFor({ state: "detached" });

@@ -62,9 +62,9 @@ it("tells in order what people look for, and not what never fired", () => {
     "network partition on a, b, c, d and 2 more",
     "etcd-2 became leader in term 3",
     "NoLeader: no leader",
-    "ada takes NoLeader",
-    'ada silences severity="page"',
-    "ada says: partition etcd-0",
+    "ada acknowledged NoLeader",
+    'ada silenced severity="page"',
+    "ada diagnosed: partition etcd-0",
     "node restart --nodes store-1",
     "chaos network heal",
   ]);
@@ -73,7 +73,7 @@ it("tells in order what people look for, and not what never fired", () => {
 it("knows what began around an instant and what was going on", () => {
   const { began, lasting } = marksAt(marksOf(run, alerts, [fault]), 141, 2);
 
-  expect(texts(began)).toEqual(["ada takes NoLeader"]);
+  expect(texts(began)).toEqual(["ada acknowledged NoLeader"]);
   expect(texts(lasting)).toEqual([
     "network partition on a, b, c, d and 2 more",
     "NoLeader: no leader",

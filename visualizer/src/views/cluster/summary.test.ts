@@ -31,12 +31,12 @@ it("names both leaders of a split cluster, the newer one first", () => {
   ];
 
   expect(summary(nodes)).toBe(
-    "3 nodes · etcd-1 leads term 3, etcd-0 leads term 2 · 1 paused · 2 cut off",
+    "3 nodes · leader etcd-1 (term 3), leader etcd-0 (term 2) · 1 paused · 2 partitioned",
   );
 });
 
 it("does not count a leader that is down", () => {
   const nodes = [node("etcd-0", { consensus: consensus("leader", 2), status: "down" })];
 
-  expect(summary(nodes)).toBe("1 node · nobody leads · 1 down");
+  expect(summary(nodes)).toBe("1 node · no leader · 1 down");
 });

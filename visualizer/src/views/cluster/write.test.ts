@@ -35,11 +35,11 @@ it("tells those who made the quorum from those who came later", () => {
 });
 
 it("says in words what became of a write", () => {
-  expect(tellWrite(WRITE)).toBe("safe after 4ms, when store-1 had it too; store-2 came 16ms later");
+  expect(tellWrite(WRITE)).toBe("quorum after 4ms, acked by store-1; store-2 acked 16ms later");
   expect(tellWrite({ ...WRITE, copies: [copy("store-1", 10.002, null)] })).toBe(
-    "safe after 4ms; no answer yet from store-1",
+    "quorum after 4ms; no ack yet from store-1",
   );
-  expect(tellWrite({ ...WRITE, quorum: null })).toContain("too few replicas answered");
+  expect(tellWrite({ ...WRITE, quorum: null })).toContain("no quorum was reached");
 });
 
 it("gives each coordinator its turn, but shows the last write where time stands still", () => {

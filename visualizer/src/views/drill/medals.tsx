@@ -55,7 +55,7 @@ export function Medals() {
           <Mark what="resolution" mark={fault.resolution} />
         </div>
       ))}
-      <Mark what="diagnoses" mark={score.calm} />
+      <Mark what="diagnosis" mark={score.calm} />
       <Mark what="data loss" mark={score.dataLoss} />
       {score.claims.length > 0 && (
         <ol className={styles.heard} aria-label="Diagnoses">

@@ -2,6 +2,8 @@ import { Button, NativeSelect } from "@mantine/core";
 import { type ReactNode, useId, useState } from "react";
 import { Link } from "wouter";
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
+import { duration } from "../../base/time";
 import { type Start, USUAL_SPEED, useStart } from "../../state/start";
 import { tokenFor } from "../../state/tokens";
 import { CopyText } from "../../widgets/copy-text";
@@ -23,6 +25,10 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
       <ScenarioPicker
         label="Drill"
         kind="drills"
+        // Its description would give the faults away.
+        describe={({ nodes, durationSeconds }) =>
+          `${plural(nodes, "node")}, ${duration(durationSeconds)} of virtual time`
+        }
         scenarios={props.scenarios}
         value={scenario}
         onChange={setScenario}
@@ -71,6 +77,7 @@ export function ReplayIncident(props: { scenarios: Scenarios }) {
       <ScenarioPicker
         label="Incident"
         kind="incidents"
+        describe={({ teaches }) => teaches}
         scenarios={props.scenarios}
         value={scenario}
         onChange={setScenario}
@@ -122,20 +129,22 @@ function Job(props: { title: string; summary: string; children: ReactNode }) {
   );
 }
 
-/** Selects one of the valid scenarios of a kind, and shows what it teaches. */
+/** Selects one of the valid scenarios of a kind. */
 function ScenarioPicker(props: {
   label: string;
   kind: string;
+  describe: (scenario: Schema<"Scenario">) => string;
   scenarios: Scenarios;
   value: string;
   onChange: (name: string) => void;
 }) {
   const choices = props.scenarios.filter(({ kind, problem }) => kind === props.kind && !problem);
+  const selected = choices.find(({ name }) => name === props.value);
   return (
     <NativeSelect
       size="xs"
       label={props.label}
-      description={choices.find(({ name }) => name === props.value)?.teaches}
+      description={selected && props.describe(selected)}
       inputWrapperOrder={["label", "input", "description"]}
       classNames={{ description: styles.teaches ?? "" }}
       data={choices.map((each) => ({ value: each.name, label: shortName(each, choices) }))}

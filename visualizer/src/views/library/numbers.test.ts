@@ -15,5 +15,5 @@ it("takes as many seeds as can be swept", () => {
   expect(wrongLastSeed("1", "100000")).toBeUndefined();
   expect(wrongLastSeed("1", "100001")).toContain("at most");
   expect(wrongLastSeed("5", "4")).toBe("must be at least 5");
-  expect(wrongLastSeed("1", "")).toContain("whole number");
+  expect(wrongLastSeed("1", "")).toContain("integer");
 });

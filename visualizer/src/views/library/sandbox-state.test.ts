@@ -12,14 +12,14 @@ it("goes on with the time of what runs, and of nothing else", () => {
 });
 
 it("tells what comes back from what does not", () => {
-  expect(silenceWords(new Problem(503, ""))).toContain("comes back");
-  expect(silenceWords(new Problem(500, ""))).toBe("broke");
-  expect(silenceWords(new Problem(401, ""))).toBe("needs its token");
+  expect(silenceWords(new Problem(503, ""))).toContain("restoring");
+  expect(silenceWords(new Problem(500, ""))).toBe("failed");
+  expect(silenceWords(new Problem(401, ""))).toBe("token required");
 });
 
 it("tells the age of a sandbox in one unit", () => {
   const created = new Date(performance.timeOrigin).toISOString();
 
-  expect(age(created, 5000)).toBe("made just now");
-  expect(age(created, 3_725_000)).toBe("made 1h ago");
+  expect(age(created, 5000)).toBe("created just now");
+  expect(age(created, 3_725_000)).toBe("created 1h ago");
 });

@@ -33,9 +33,11 @@ it("reads a run a line", () => {
 });
 
 it("says how many kept what they promised", () => {
-  expect(verdict({ seeds: 3, done: 3, failed: 0, over: true })).toBe("3 seeds kept every promise.");
+  expect(verdict({ seeds: 3, done: 3, failed: 0, over: true })).toBe("3 seeds passed.");
   expect(verdict({ seeds: 9, done: 3, failed: 1, over: false })).toBe(
-    "1 seed broke a promise, 2 seeds kept them all; 6 seeds to go.",
+    "1 seed failed, 2 seeds passed; 6 seeds remaining.",
   );
-  expect(verdict({ seeds: 9, done: 3, failed: 0, over: true })).toContain("stopped before");
+  expect(verdict({ seeds: 9, done: 3, failed: 0, over: true })).toContain(
+    "stopped with 6 seeds remaining",
+  );
 });

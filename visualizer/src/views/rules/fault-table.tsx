@@ -12,10 +12,10 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
   const { all, against, firstBy, seeds, runs, scenario } = props.report;
   return (
     <Panel
-      title="Detection by fault"
+      title="Recall and time to detect"
       flush
       side={
-        <Why about="Detection by fault">
+        <Why about="Recall and time to detect">
           Each seed runs {scenario} with one of its faults, in rotation, and again without faults as
           a baseline: {runs} runs on seeds {seeds.first} to {seeds.last}. An alert that also fires
           in the baseline is a false positive. p50 and p95 are percentiles of the time to detect.

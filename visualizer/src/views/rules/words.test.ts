@@ -42,13 +42,15 @@ test("the verdict names what nobody is told of", () => {
   const good = score({ partition: found(2, 2) });
 
   expect(verdict(report({ partition: found(2, 2) }, good))).toBe(
-    "Every fault is found, every time.",
+    "Every fault was detected in every run.",
   );
   expect(verdict(report({ partition: found(2, 2), crash: found(0, 2) }, good, idle))).toBe(
-    "Nobody is told of crash. 1 of 2 rules finds nothing here.",
+    "Never detected: crash. 1 of 2 rules detected no faults.",
   );
-  expect(verdict(report({ partition: found(1, 2) }, good))).toContain("not always: partition");
-  expect(verdict(report({ partition: found(0, 2) }, idle))).toBe("Nobody is told of anything.");
+  expect(verdict(report({ partition: found(1, 2) }, good))).toContain(
+    "Sometimes missed: partition",
+  );
+  expect(verdict(report({ partition: found(0, 2) }, idle))).toBe("No faults were detected.");
 });
 
 test("a setting is told by what it changes", () => {

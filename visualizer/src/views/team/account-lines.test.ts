@@ -31,7 +31,7 @@ it("says never where a budget lasts", () => {
     interest: some,
   });
   expect(found.at(-1)).toEqual({
-    name: "budget gone on",
+    name: "budget exhausted",
     without: "never",
     with: "2027-06-19 [2027-03-10, never]",
   });

@@ -4,12 +4,12 @@ export type Item = Answer<"/api/maturity">["items"][number];
 
 /** What a team says with each number of points. */
 export const MEANINGS = [
-  "0: not in place",
-  "1: ad hoc knowledge",
+  "0: not implemented",
+  "1: understood only",
   "2: for one system",
   "3: for critical systems",
   "4: for all systems",
-  "5: also tested this quarter",
+  "5: tested within 3 months",
 ] as const;
 
 /** All answers with a new one: the server takes them together. */

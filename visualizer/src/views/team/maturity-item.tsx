@@ -47,7 +47,7 @@ export function MaturityItem(props: { item: Item; all: readonly Item[] }) {
             answer.mutate(Number(event.currentTarget.value));
           }}
           data={[
-            { value: "", label: "self-assess…", disabled: true },
+            { value: "", label: "not assessed", disabled: true },
             ...MEANINGS.map((label, points) => ({ value: String(points), label })),
           ]}
         />

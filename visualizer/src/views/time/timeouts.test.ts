@@ -20,7 +20,7 @@ it("counts what was given up", () => {
     rows: [row(200.4, 0.75), row(0, null)],
   };
   const found = withGivenUp(panel);
-  expect(found.columns.at(-1)).toBe("given up");
+  expect(found.columns.at(-1)).toBe("timed out");
   expect(found.rows.map((each) => each.figures.at(-1)?.value)).toEqual([50, null]);
 });
 

@@ -26,5 +26,5 @@ it("names a future by what is different, and commands by what they do", () => {
   expect(titleOf({ command: "chaos clear", at: 60, without: [crash, typed] })).toBe(
     "without first-crash, without network heal, with clear",
   );
-  expect(titleOf({ command: "", at: 60, without: [] })).toBe("the same again");
+  expect(titleOf({ command: "", at: 60, without: [] })).toBe("no changes");
 });

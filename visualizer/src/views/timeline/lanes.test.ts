@@ -50,7 +50,7 @@ it("tells of machines that went down together once, and not of those that only b
     [],
   );
 
-  expect(lanes.map(({ title }) => title)).toEqual(["Machines"]);
+  expect(lanes.map(({ title }) => title)).toEqual(["Nodes"]);
   expect(lanes[0]?.items.map(({ text }) => text)).toEqual(["b, c down", "b down"]);
 });
 

@@ -38,9 +38,9 @@ function Answers(props: { panel: DashboardPanel }) {
     <div>
       {props.panel.rows.map(({ label, figures: [reading] }) => (
         <p key={label}>
+          <span className="dim">{label}:</span>{" "}
           <b>{quantity(reading?.value ?? null, reading?.unit ?? "")}</b>{" "}
-          {reading && isTrouble(reading.severity) && <Severity level={reading.severity} iconOnly />}{" "}
-          <span className="dim">{label}</span>
+          {reading && isTrouble(reading.severity) && <Severity level={reading.severity} iconOnly />}
         </p>
       ))}
     </div>

@@ -25,8 +25,8 @@ function trend(...values: number[]): Parameters<typeof earlier>[0] {
 
 it("tells how the last run ended", () => {
   expect(earlier(trend(300, 0.08), skew, "")).toEqual({
-    words: "at the end of the last run: 80ms",
-    values: "Earlier runs, the latest last: 5m, 80ms",
+    words: "End of previous run: 80ms",
+    values: "Earlier runs, oldest first: 5m, 80ms",
   });
 });
 

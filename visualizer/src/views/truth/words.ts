@@ -11,7 +11,7 @@ export const HEALTH: readonly Words[] = [
     silent: "No data: no quorum writes in the last five minutes.",
   },
   {
-    why: "How stale a read from a replica can be. After a few seconds, users notice that their changes are missing and submit them again. A stopped MySQL replica reports no lag, so it is counted separately.",
+    why: "How stale a read from a replica can be. For the quorum store, this is the age of the oldest write that a replica has not acknowledged. After a few seconds, users notice that their changes are missing and submit them again. A stopped MySQL replica reports no lag, so it is counted separately.",
     silent: NO_REPLICAS,
   },
   {
