@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** One broken link of three is all that it takes, and what ends it. */
 class CloudflareIncidentTest {
 
-  private static final Pattern LEADS = Pattern.compile("(etcd-\\d) leads in term \\d+.*");
+  private static final Pattern LEADS = Pattern.compile("(etcd-\\d) became leader in term \\d+.*");
 
   private static final int END = 540;
 
