@@ -72,7 +72,11 @@ public class ClusterBenchmark {
     stopwatch.stop();
     if (hash != null && !hash.equals(report.traceHash())) {
       throw new IllegalStateException(
-          cluster.label() + " diverged: got trace hash " + report.traceHash() + ", expected " + hash);
+          cluster.label()
+              + " diverged: got trace hash "
+              + report.traceHash()
+              + ", expected "
+              + hash);
     }
     hash = report.traceHash();
     cost.costNanos = stopwatch.costNanos();

@@ -103,7 +103,8 @@ public final class RoundsMain {
       double millions = NANOS_PER_SECOND / median(run + " queue event") / 1e6;
       table.put(label, "virtual : real", 1 / median(run + " virtual nano"), "%,.0f : 1");
       table.say(label, "queue events/s", "%.2f million", millions);
-      table.say(label, "per trace event", "%.2f µs", median(run + " trace event") / NANOS_PER_MICRO);
+      table.say(
+          label, "per trace event", "%.2f µs", median(run + " trace event") / NANOS_PER_MICRO);
     }
     table.publish("runs");
     nodes();

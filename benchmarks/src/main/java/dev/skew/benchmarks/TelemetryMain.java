@@ -81,7 +81,10 @@ public final class TelemetryMain {
     table.say(span, "scrape time per sample", "%,.0f ns", watched.costNanos() / samples);
     table.say(span, "size per sample", "%.2f B", size.sampleBytes() / samples);
     table.say(
-        span, "with series overhead", "%.2f B", (size.sampleBytes() + size.seriesBytes()) / samples);
+        span,
+        "with series overhead",
+        "%.2f B",
+        (size.sampleBytes() + size.seriesBytes()) / samples);
   }
 
   private static Table compare() throws IOException, InterruptedException {

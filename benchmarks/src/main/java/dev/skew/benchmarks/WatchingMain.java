@@ -64,7 +64,10 @@ public final class WatchingMain {
     table.say(label, "samples", "%,d", size.samples());
     table.say(label, "size per sample", "%.2f B", size.sampleBytes() / samples);
     table.say(
-        label, "with series overhead", "%.2f B", (size.sampleBytes() + size.seriesBytes()) / samples);
+        label,
+        "with series overhead",
+        "%.2f B",
+        (size.sampleBytes() + size.seriesBytes()) / samples);
   }
 
   private static void addCost(Table table, String label, RunRequest request) {
