@@ -29,7 +29,7 @@ if (executablePath === undefined) {
 
 const browser = await chromium.launch({ executablePath });
 const made = await found(group(0), 10);
-await firstView("/", "the library");
+await firstView("/scenarios", "the catalog");
 await firstView(`/sandboxes/${made.id}/cluster#token=${made.tokens.trainer}`, "a running cluster");
 const page = await open(made);
 say("5 nodes at 10x", await frames(page), "at least 50 frames/s");
