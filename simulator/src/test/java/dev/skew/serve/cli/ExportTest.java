@@ -107,7 +107,7 @@ class ExportTest {
         run("--export", "xml"),
         "unknown format 'xml'; expected one of openmetrics, promtool, parquet");
     assertBad(run("--export", "parquet="), "unknown format 'parquet='");
-    assertBad(run("--export", "promtool"), "--export promtool tests the rules of --alerts; add it");
+    assertBad(run("--export", "promtool"), "--export promtool requires --alerts");
     assertBad(run(export("openmetrics", "none/a.om")), "its directory does not exist");
   }
 
