@@ -1,4 +1,4 @@
-# What a team says of itself, from 0 (there is nothing of it) to 5; see maturity.md.
+# Example self-assessment, from 0 (not implemented) to 5. See maturity.md for the scale.
 logical-clocks: 1
 phantom-writes: 0
 playbooks: 3
