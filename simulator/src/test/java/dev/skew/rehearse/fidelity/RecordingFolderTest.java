@@ -206,10 +206,10 @@ class RecordingFolderTest {
   void saysWhatAFolderWithoutRecordingsLacks() {
     assertThatThrownBy(() -> RecordingFolder.read(folder))
         .isInstanceOf(RecordingException.class)
-        .hasMessageContaining("holds no recording; known file names are [A_failover.csv,");
+        .hasMessageContaining("no recordings found; expected one or more of [A_failover.csv,");
     assertThatThrownBy(() -> RecordingFolder.read(folder.resolve("nowhere")))
         .isInstanceOf(RecordingException.class)
-        .hasMessageContaining("is no folder");
+        .hasMessageContaining("not a directory");
   }
 
   private void write(String name, String text) throws IOException {

@@ -120,18 +120,18 @@ class TimelineTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{'datetime': '2018-10-21 22:52:00', 'message': 'x'} | 2 | has no zone; write 2018-10-21T22:52:00Z",
+        "{'datetime': '2018-10-21 22:52:00', 'message': 'x'} | 2 | has no time zone; use 2018-10-21T22:52:00Z",
         "{'datetime': '2022-01-01T00:00:01Z', 'message': 'x'} | 2 | is in the future",
-        "{'datetime': 'yesterday', 'message': 'x'} | 2 | must be a date as 2018-10-21T22:52:00Z",
+        "{'datetime': 'yesterday', 'message': 'x'} | 2 | must be a timestamp such as 2018-10-21T22:52:00Z",
         "{'offset_s': 1, 'fault': 'chaos network partitoin'} | 17 | did you mean partition?",
         "{'offset_s': 1, 'message': 'x', 'falt': 'chaos'} | 33 | did you mean fault?",
-        "{'offset_s': 1, 'metric': 'up'} | 17 | needs a value",
-        "{'offset_s': 1, 'metric': 'sum(up', 'value': 1} | 17 | is no PromQL",
+        "{'offset_s': 1, 'metric': 'up'} | 17 | requires a value",
+        "{'offset_s': 1, 'metric': 'sum(up', 'value': 1} | 17 | is not valid PromQL",
         "{'offset_s': 'soon', 'message': 'x'} | 2 | must be a number, got soon",
         "{'message': 'x'} | 1 | datetime: is missing",
         "{'offset_s': 1} | 1 | message: is missing",
-        "{'offset_s': 1, 'message': 'x' | 31 | is not JSON",
-        "{'datetime': '2018-10-21T22:53:00Z', 'offset_s': 7, 'message': 'x'} | 1 | it would be 60",
+        "{'offset_s': 1, 'message': 'x' | 31 | invalid JSON",
+        "{'datetime': '2018-10-21T22:53:00Z', 'offset_s': 7, 'message': 'x'} | 1 | datetime implies 60",
       })
   void saysWhereARowIsWrongAndWhatWouldBeRight(String row, int column, String message) {
     String first = "{'datetime': '2018-10-21T22:52:00Z', 'offset_s': 0, 'message': 'began'}\n";
@@ -161,7 +161,7 @@ class TimelineTest {
         .contains("is empty");
     assertThat(problems("# Notes\n\nIt was a dark night.\n"))
         .singleElement()
-        .satisfies(problem -> assertThat(problem.message()).contains("must name the fields"));
+        .satisfies(problem -> assertThat(problem.message()).contains("the header must include"));
   }
 
   private static Timeline.Found read(String text) throws BadFileException {

@@ -76,7 +76,7 @@ class MaturityTest {
     Finding found = finding(Item.CLOCK_DASHBOARD, runs, all(item -> 5));
     assertThat(found.points()).isEqualTo(1);
     assertThat(found.source()).isEqualTo(Source.MEASURED);
-    assertThat(found.evidence()).isEqualTo("wrong clocks found in drills: 1 of 2");
+    assertThat(found.evidence()).isEqualTo("clock faults diagnosed in drills: 1 of 2");
 
     Finding said = finding(Item.PLAYBOOKS, runs, all(item -> 4));
     assertThat(said.points()).isEqualTo(4);
@@ -127,6 +127,6 @@ class MaturityTest {
             e ->
                 assertThat(e.problems().toString())
                     .contains("a.yaml:1:1: playboks: unknown key; did you mean playbooks?")
-                    .contains("a.yaml:2:17: logical-clocks: must be points from 0"));
+                    .contains("a.yaml:2:17: logical-clocks: must be a score from 0"));
   }
 }

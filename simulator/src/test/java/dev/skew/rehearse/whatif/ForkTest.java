@@ -94,10 +94,10 @@ class ForkTest {
             wrong ->
                 assertThat(wrong.problems())
                     .satisfiesExactly(
-                        early -> assertThat(early).contains("from the fork at 10s on"),
+                        early -> assertThat(early).contains("at or after the fork at 10s"),
                         unknown -> assertThat(unknown).contains("did you mean heal?"),
-                        past -> assertThat(past).contains("was done at 5s, before the fork"),
-                        several -> assertThat(several).contains("could be each of these"),
+                        past -> assertThat(past).contains("it ran at 5s, before the fork"),
+                        several -> assertThat(several).contains("ambiguous; use an ID"),
                         none ->
                             assertThat(none).contains("\n  beat, at 11s: chaos network delay")));
   }
@@ -105,7 +105,7 @@ class ForkTest {
   @Test
   void aRunHasNoFutureAfterItsEnd() {
     assertThatThrownBy(() -> Fork.of(base, seconds(30), List.of(), List.of("beat")))
-        .hasMessage("a run can be forked from 0s on and before its end at 30s, not at 30s");
+        .hasMessage("the fork time must be at least 0s and before the end of the run at 30s, got 30s");
   }
 
   private static List<String> begun(Future future, String line) {

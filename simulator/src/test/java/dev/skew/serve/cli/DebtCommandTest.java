@@ -32,11 +32,21 @@ class DebtCommandTest {
   }
 
   @Test
+  void builtInDecisionsAndTheirCopiesFindTheScenario(@TempDir Path folder) throws IOException {
+    Path copy = Files.copy(Path.of(SHIPPED), folder.resolve("copy.yml"));
+
+    Answer builtIn = debt("trust-database-timestamp", "--seeds", "1..2");
+    Answer copied = debt(copy.toString(), "--seeds", "1..2");
+
+    assertThat(copied.out()).contains("The decision costs").isEqualTo(builtIn.out());
+  }
+
+  @Test
   void oneSeedHasNoInterval() {
     Answer answer = debt(SHIPPED, "--seeds", "1..1");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("two seeds at least");
+    assertThat(answer.err()).contains("at least two seeds");
   }
 
   @Test
@@ -55,7 +65,7 @@ class DebtCommandTest {
     Answer answer = new Terminal(stopped).type("debt", SHIPPED);
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).startsWith("without the decision, seed 1 broke a promise at 0:01.000");
+    assertThat(answer.err()).startsWith("without the decision, seed 1 stopped on an invariant violation at 0:01.000");
   }
 
   @Test

@@ -30,7 +30,7 @@ class ForkCommandTest {
     assertThat(answer.out())
         .contains("0:02.500  with     chaos node crash --nodes etcd-1")
         .contains("             -     0:02.500  etcd-1 is down")
-        .contains("as it was  passed\nwhat if    passed");
+        .contains("baseline   passed\nbranch     passed");
   }
 
   @Test

@@ -72,7 +72,7 @@ class ImportCommandTest {
 
     assertThat(skew("import", timeline).out()).contains("monday, 1 row", "friday, 1 row");
     assertThat(skew("import", timeline, "--scenario", scenario).err())
-        .contains("name it with --incident: monday, friday");
+        .contains("select one with --incident: monday, friday");
     assertThat(skew("import", timeline, "--incident", "fryday").err())
         .contains("did you mean friday?");
   }
@@ -84,7 +84,7 @@ class ImportCommandTest {
     Answer answer = skew("import", timeline, "--scenario", scenario);
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("late.csv:2:1: fault: would be done 90 s after");
+    assertThat(answer.err()).contains("late.csv:2:1: fault: falls at 90 s, outside the run");
   }
 
   private String file(String name, String text) throws IOException {

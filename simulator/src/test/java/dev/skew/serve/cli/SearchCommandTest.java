@@ -48,7 +48,7 @@ class SearchCommandTest {
     assertRefused("missing.yml", SCENARIO, "--rules", "missing.yml");
     assertRefused("broken.yml", SCENARIO, "--rules", broken.toString());
     assertRefused("missing.yaml", "missing.yaml");
-    assertRefused("cannot be a folder", SCENARIO, "--out", file.toString());
+    assertRefused("is not a writable directory", SCENARIO, "--out", file.toString());
   }
 
   @Test
@@ -63,7 +63,7 @@ class SearchCommandTest {
           - { alert: Down, expr: up == 0, labels: { severity: warn } }
         """);
 
-    assertRefused("no alert in it pages anybody", SCENARIO, "--rules", rules.toString());
+    assertRefused("no alert has a paging severity", SCENARIO, "--rules", rules.toString());
   }
 
   @Test
@@ -72,14 +72,14 @@ class SearchCommandTest {
     Files.writeString(
         scenario, Files.readString(Path.of(SCENARIO)).replace("at-most", "more-than"));
 
-    assertRefused("breaks a promise without any fault, with seed 1", scenario.toString());
+    assertRefused("violated with no fault injected (seed 1)", scenario.toString());
   }
 
   @Test
   void whatCannotBeMeantIsSaid() {
-    assertRefused("--runs must lie in 1..1,000,000, got 0", SCENARIO, "--runs", "0");
+    assertRefused("--runs must be between 1 and 1,000,000, got 0", SCENARIO, "--runs", "0");
     assertRefused(
-        "'speed' is none of invariant, service-level, medal, alert",
+        "unknown property 'speed'; expected one of invariant, service-level, medal, alert",
         SCENARIO,
         "--promise",
         "speed");

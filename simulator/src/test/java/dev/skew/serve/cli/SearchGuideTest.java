@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SearchGuideTest {
 
   private static final String PASTED = "cat > slow-disk.yaml <<'END'\n";
-  private static final String RUN = "./skew run slow-disk.yaml ";
+  private static final String RUN = "skew run slow-disk.yaml ";
 
   @TempDir private Path folder = Path.of("");
 
@@ -32,9 +32,9 @@ class SearchGuideTest {
   private static int run(Path scenario, String command) {
     String[] words =
         command
-            .replace("./skew ", "")
+            .replace("skew ", "")
             .replace("slow-disk.yaml", scenario.toString())
-            .replace("scenarios/", "../scenarios/")
+            
             .split(" ");
     return new Terminal(new Simulation()).type(words).exitCode();
   }

@@ -56,7 +56,7 @@ class TuneCommandTest {
 
     assertThat(json.at("/all/faults/clock-skew/found").asInt()).isZero();
     assertThat(json.at("/rules/0/silence/reason").asText())
-        .startsWith("waits for 5m, and runs ended");
+        .matches("still pending after 3m\\d+s when the run ended \\(for: 5m\\)");
     assertThat(json.at("/rules/0/advice/for").asText()).isNotEqualTo("5m");
     assertThat(json.at("/rules/0/advice/after/faults/clock-skew/found").asInt()).isEqualTo(2);
     assertThat(json.at("/rules/1/silence/reason").asText()).contains("mysql_slave_lag_seconds");
@@ -88,8 +88,18 @@ class TuneCommandTest {
     Answer answer = tune(RULES, "--seeds", "1..2", "--export", folder.resolve("out").toString());
     Path test = folder.resolve("out/small-1-clock-skew.tests.yml");
 
-    assertThat(answer.err()).contains("missed clock-skew", "fired for nothing");
+    assertThat(answer.err()).contains("missed clock-skew", "false positive");
     assertThat(folder.resolve("out/small-1-clock-skew.om")).exists();
+    assertThat(new Terminal(new Simulation()).type("test-rules", test.toString()).exitCode())
+        .isEqualTo(ExitCode.MET);
+  }
+
+  @Test
+  void exportedTestsFindBuiltInRules() {
+    new Terminal(new Simulation()).type("tune", "up-only", "--scenario=" + scenario, "--seeds=1..2", "--export=" + folder);
+    Path test = folder.resolve("small-1-clock-skew.tests.yml");
+
+    assertThat(test).content().contains("blind-spots/up-only.yml");
     assertThat(new Terminal(new Simulation()).type("test-rules", test.toString()).exitCode())
         .isEqualTo(ExitCode.MET);
   }
@@ -121,22 +131,22 @@ class TuneCommandTest {
 
   @Test
   void badInputIsNeverScored() throws IOException {
-    assertRefused(tune("groups: []"), "has no alert");
+    assertRefused(tune("groups: []"), "no alerting rules");
     assertRefused(
         tune("groups: [{name: g, rules: [" + "{alert: A, expr: up > 1},".repeat(10_000) + "]}]"),
-        "has 10,000 alerts, and at most 200");
-    assertRefused(tune("groups: [{name: g, rules: []}]"), "has no alert");
+        "10,000 alerting rules exceed the limit of 200");
+    assertRefused(tune("groups: [{name: g, rules: []}]"), "no alerting rules");
     assertRefused(tune(RULES.replace("0.2", "0.2x")), "is no PromQL");
     assertRefused(tune(RULES, "--against", folder.resolve("old.yml").toString()), "no such file");
-    assertRefused(tune(RULES, "--write", folder.resolve("no/b.yml").toString()), "no such folder");
+    assertRefused(tune(RULES, "--write", folder.resolve("no/b.yml").toString()), "directory does not exist");
     assertRefused(tune(RULES, "--seeds", "1..1"), "--seeds");
     assertRefused(tune(RULES, "--seeds", "9..2"), "--seeds");
     assertRefused(tune(RULES, "--seeds", "many"), "--seeds");
-    assertRefused(tune(RULES, "--require", "luck>=1"), "there is no luck to require");
-    assertRefused(tune(RULES, "--require", "p95-delay<=2"), "needs a duration such as 2m, got 2");
+    assertRefused(tune(RULES, "--require", "luck>=1"), "unknown measure 'luck'");
+    assertRefused(tune(RULES, "--require", "p95-delay<=2"), "must be a duration such as 2m, got 2");
     assertRefused(tune(RULES, "--format", "junit"), "--require");
     Files.writeString(scenario, SCENARIO.replaceAll("(?s)timeline:.*", ""));
-    assertRefused(tune(RULES), "has no fault in its timeline");
+    assertRefused(tune(RULES), "no faults to detect");
   }
 
   /** Silence is no virtue where nothing could have been heard. */
@@ -156,9 +166,9 @@ class TuneCommandTest {
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out())
-        .contains("not tested: there are no series no_such_metric")
-        .contains("nothing is > NaN", "nothing is > Infinity")
-        .contains("unknown: no alert ever came")
+        .contains("not tested: no series match no_such_metric")
+        .contains("no value can be > NaN", "no value can be > Infinity")
+        .contains("no data (no alert fired)")
         .doesNotContain(": met");
   }
 
