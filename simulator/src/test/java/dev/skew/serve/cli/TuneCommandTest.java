@@ -136,7 +136,7 @@ class TuneCommandTest {
         tune("groups: [{name: g, rules: [" + "{alert: A, expr: up > 1},".repeat(10_000) + "]}]"),
         "10,000 alerting rules exceed the limit of 200");
     assertRefused(tune("groups: [{name: g, rules: []}]"), "no alerting rules");
-    assertRefused(tune(RULES.replace("0.2", "0.2x")), "is no PromQL");
+    assertRefused(tune(RULES.replace("0.2", "0.2x")), "invalid PromQL");
     assertRefused(tune(RULES, "--against", folder.resolve("old.yml").toString()), "no such file");
     assertRefused(tune(RULES, "--write", folder.resolve("no/b.yml").toString()), "directory does not exist");
     assertRefused(tune(RULES, "--seeds", "1..1"), "--seeds");
