@@ -66,7 +66,7 @@ final class BehaviourJudge {
     add(
         1,
         "the election timer is tick-based: the first campaign starts after 0.8 to 2 "
- + "s, sooner with more surviving members",
+            + "s, sooner with more surviving members",
         least(first) >= 799 && most(first) <= 2_100,
         "first campaigns at %s",
         range(first));
@@ -89,7 +89,7 @@ final class BehaviourJudge {
     add(
         2,
         "voters with recent leader contact ignore vote requests, so failover takes "
- + "one round or three",
+            + "one round or three",
         most(campaigns) >= 3 && most(ignored) >= 1 && median(more) - median(once) > 500,
         "%s of elections in one campaign, %s in three or more; leader after %.0f or %.0f ms;"
             + " votes ignored in %s",
@@ -160,7 +160,7 @@ final class BehaviourJudge {
     add(
         7,
         "an isolated leader steps down after 1 to 2 s and can overlap with its "
- + "successor; puts to it fail after 7 s, reads after 7 to 14 s",
+            + "successor; puts to it fail after 7 s, reads after 7 to 14 s",
         least(down) >= 990 && most(down) <= 2_100 && most(overlap) > 0 && waits && reads,
         "stepped down after %s; two leaders in %s of trials, longest %.0f ms; put %s; put without"
             + " a leader %s; read %s",
@@ -209,10 +209,9 @@ final class BehaviourJudge {
     add(
         9,
         "after a partition heals, peers take up to 1.1 s to reconnect, stale members "
- + "lose their elections, and an up-to-date member wins",
+            + "lose their elections, and an up-to-date member wins",
         most(lost) > 300 && most(lost) < 1_400 && most(futile) >= 1 && median(catchUp) > 1_500,
-        "majority lost its leader after %s; %.1f failed campaigns per run; caught up "
- + "after %s",
+        "majority lost its leader after %s; %.1f failed campaigns per run; caught up " + "after %s",
         range(lost),
         mean(futile),
         range(catchUp));
@@ -235,10 +234,9 @@ final class BehaviourJudge {
     add(
         10,
         "a failed put can still commit after the partition heals if it was forwarded "
- + "to a leader that had stepped down",
+            + "to a leader that had stepped down",
         most(ghosts) >= 1,
-        "seen in %s of runs with the leader partitioned, %.1f per run; %.1f per run "
- + "otherwise",
+        "seen in %s of runs with the leader partitioned, %.1f per run; %.1f per run " + "otherwise",
         percent(share(ghosts, n -> n > 0)),
         mean(ghosts),
         mean(others));
@@ -273,10 +271,10 @@ final class BehaviourJudge {
     add(
         12,
         "the leader change counter counts only new leaders and is 1 after a restart; "
- + "a 1 s scrape interval can miss a leaderless period",
+            + "a 1 s scrape interval can miss a leaderless period",
         most(sinceRestart) == 1 && least(sinceRestart) == 1 && least(scraped) == 0,
         "counter after restart %.0f; no scrape saw a leaderless member in %s of runs;"
- + " a surviving member lost its leader %.1f times and saw %.1f new leaders",
+            + " a surviving member lost its leader %.1f times and saw %.1f new leaders",
         median(sinceRestart),
         percent(share(scraped, n -> n == 0)),
         mean(losses),
@@ -321,8 +319,8 @@ final class BehaviourJudge {
     add(
         14,
         "move-leader takes four one-way delays, rounded up to a heartbeat interval; "
- + "it returns immediately for the current leader and times out for an "
- + "unreachable member",
+            + "it returns immediately for the current leader and times out for an "
+            + "unreachable member",
         median(rpc) >= looks * HEARTBEAT_MILLIS
             && median(rpc) < looks * HEARTBEAT_MILLIS + 10
             && most(itself) < 50
@@ -348,7 +346,7 @@ final class BehaviourJudge {
       add(
           16,
           "a lease expires about 0.5 s after its TTL at the latest; a new leader renews"
- + " it for the full TTL plus an election timeout",
+              + " it for the full TTL plus an election timeout",
           least(steady) >= ttl && most(steady) <= ttl + 650 && extended,
           "stable leader %s; after a leader change %s",
           range(steady),

@@ -37,10 +37,10 @@ final class FidelityText {
     return text.append(
             line(
                 "%nKS: Kolmogorov-Smirnov distance. p: p-value (sequential requests are "
- + "compared per run).%nOutside the percentile tolerance: %d; significantly "
- + "different (OFF): %d.%nAn exact model would have at least as many OFF in %s "
- + "%% of studies.%n%n%d of %d metrics within bounds, %d of %d behaviors "
- + "reproduced%n%s%n",
+                    + "compared per run).%nOutside the percentile tolerance: %d; significantly "
+                    + "different (OFF): %d.%nAn exact model would have at least as many OFF in %s "
+                    + "%% of studies.%n%n%d of %d metrics within bounds, %d of %d behaviors "
+                    + "reproduced%n%s%n",
                 report.tested().size(),
                 report.off().size(),
                 number(report.chanceOfAsManyOff() * 100, 0),

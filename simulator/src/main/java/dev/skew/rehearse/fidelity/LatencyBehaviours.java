@@ -73,11 +73,11 @@ final class LatencyBehaviours {
       add(
           5,
           "a put takes two one-way delays plus 1 to 2.5 ms through the leader, four "
- + "plus 2 to 3.5 ms through a follower; linearizable reads skip the disk write;"
- + " serializable reads are local",
+              + "plus 2 to 3.5 ms through a follower; linearizable reads skip the disk write;"
+              + " serializable reads are local",
           all,
           "overhead in ms (leader put, follower put, leader read, follower read, local "
- + "read): %s",
+              + "read): %s",
           seen);
     }
   }
@@ -118,11 +118,11 @@ final class LatencyBehaviours {
     add(
         6,
         "the quorum masks packet loss at the median; TCP retransmissions cause tail "
- + "latency at 20 to 200 ms and above the minimum retransmission timeout; the "
- + "leader is stable",
+            + "latency at 20 to 200 ms and above the minimum retransmission timeout; the "
+            + "leader is stable",
         hidden && (heavy.length == 0 || p99 > 150) && calm >= SHARE_OF_CALM_RUNS,
         "median %.1f ms with no loss, %.1f with light loss, %.1f with heavy loss; p90"
- + " %.0f ms, p99 %.0f ms; no election in %s of runs",
+            + " %.0f ms, p99 %.0f ms; no election in %s of runs",
         median(clean),
         median(light),
         median(heavy),
@@ -151,10 +151,10 @@ final class LatencyBehaviours {
     add(
         15,
         "a slow follower does not affect other members' clients or trigger an "
- + "election; a slow leader adds a slow round trip to every put",
+            + "election; a slow leader adds a slow round trip to every put",
         cheap && dear && most(terms) == 0,
         "median put latency: %.1f ms through the leader with a slow follower, %.0f "
- + "through the slow follower, %.0f through a slow leader; term changes %.0f",
+            + "through the slow follower, %.0f through a slow leader; term changes %.0f",
         median(fast),
         median(through),
         median(leads),

@@ -34,7 +34,8 @@ public final class RecordingFolder {
   public static RecordingFolder read(Path folder) {
     Problems problems = new Problems();
     if (!Files.isDirectory(folder)) {
-      problems.add(folder.toString(), "not a directory; specify the directory that contains the recordings");
+      problems.add(
+          folder.toString(), "not a directory; specify the directory that contains the recordings");
       problems.throwIfAny();
     }
     Map<String, String> texts = new LinkedHashMap<>();
@@ -46,7 +47,8 @@ public final class RecordingFolder {
     }
     if (texts.isEmpty()) {
       problems.add(
-          folder.toString(), "no recordings found; expected one or more of " + RecordingFile.names());
+          folder.toString(),
+          "no recordings found; expected one or more of " + RecordingFile.names());
     }
     RecordingFolder read = parse(texts, problems);
     problems.throwIfAny();

@@ -54,7 +54,7 @@ final class CsvRecords {
             first.column(),
             "",
             ("wrong number of fields: got %d, expected %d as in the header; quote fields "
- + "that contain commas")
+                    + "that contain commas")
                 .formatted(values.size(), names.size()));
       }
     }

@@ -54,7 +54,10 @@ final class JsonRecords {
       json.nextToken();
       value(json, linesBefore);
       if (json.nextToken() != null) {
-        report(json.currentTokenLocation(), linesBefore, "unexpected second value; write one object per line");
+        report(
+            json.currentTokenLocation(),
+            linesBefore,
+            "unexpected second value; write one object per line");
       }
     } catch (JsonProcessingException wrong) {
       String reason = wrong.getOriginalMessage().replaceFirst("(?s) \\(start marker.*", "");

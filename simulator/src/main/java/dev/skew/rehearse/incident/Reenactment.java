@@ -148,7 +148,8 @@ public record Reenactment(List<Moment> moments) {
             ? valued(row, atNanos, vector.samples().get(0).value())
             : new Moment(atNanos, row, found == 0 ? "no such series" : many(found), null);
       }
-      return new Moment(atNanos, row, "expected a single value, got a " + result.type().words(), null);
+      return new Moment(
+          atNanos, row, "expected a single value, got a " + result.type().words(), null);
     } catch (PromqlException e) {
       return new Moment(atNanos, row, String.valueOf(e.getMessage()), null);
     }

@@ -86,10 +86,7 @@ public record Timeline(String incident, List<Row> rows) {
     // Pagers list the newest first.
     boolean isReversed = late.size() > 1 && late.size() == rows.size() - 1;
     if (!isReversed) {
-      late.forEach(
-          row ->
-              remarks.add(
-                  row.line(), 1, "", "row is out of order; sorted by time"));
+      late.forEach(row -> remarks.add(row.line(), 1, "", "row is out of order; sorted by time"));
     }
     rows.sort(Comparator.comparingLong(Row::offsetNanos));
     return rows;

@@ -67,8 +67,7 @@ final class DecisionReader {
     List<Change> changes = new ArrayList<>();
     YamlValue value = fields.get("change");
     if (value == null) {
-      file.reject(
-          "missing key change: the scenario settings to override, with their new values");
+      file.reject("missing key change: the scenario settings to override, with their new values");
     } else {
       value.entries().forEach((path, setting) -> changes.add(new Change(path, setting.source())));
     }
@@ -108,7 +107,7 @@ final class DecisionReader {
     if (prices == null) {
       file.reject(
           "missing key prices: hourlyRate, minutesPerConflict, revenueLossPerConflict "
- + "and budget");
+              + "and budget");
       return new Prices(0, 0, 0, 0);
     }
     Map<String, YamlValue> each =
@@ -116,7 +115,11 @@ final class DecisionReader {
     return new Prices(
         number(prices, each, "hourlyRate", "the labor cost per hour of resolving conflicts"),
         number(prices, each, "minutesPerConflict", "the time to resolve one conflict"),
-        number(prices, each, "revenueLossPerConflict", "the cost of refunds and lost customers per conflict"),
+        number(
+            prices,
+            each,
+            "revenueLossPerConflict",
+            "the cost of refunds and lost customers per conflict"),
         number(prices, each, "budget", "the maximum acceptable total cost"));
   }
 

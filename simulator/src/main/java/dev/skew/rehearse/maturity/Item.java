@@ -20,7 +20,8 @@ public enum Item {
   CLOCK_DASHBOARD(
       Area.MONITORING,
       "a dashboard shows clock skew",
-      Proof.found("clock faults diagnosed in drills", "diagnose a clock fault in a drill", BRONZE, CLOCK)),
+      Proof.found(
+          "clock faults diagnosed in drills", "diagnose a clock fault in a drill", BRONZE, CLOCK)),
   LATENCY_PERCENTILES(
       Area.MONITORING,
       "message latency percentiles are tracked",

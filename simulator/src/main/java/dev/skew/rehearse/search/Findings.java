@@ -148,8 +148,7 @@ final class Findings {
     List<TimelineEntry> timeline = new ArrayList<>(trial.report().timeline());
     for (Outage each : trial.outages()) {
       if (each.nanos() > SimTime.SECOND) {
-        timeline.add(
-            new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
+        timeline.add(new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
         timeline.add(
             new TimelineEntry(
                 each.toNanos(), Level.NOTE, "SLO violation ends after " + lasting(each)));

@@ -92,20 +92,20 @@ final class Promises {
       throw new NothingToSearchException(
           request.rulesName()
               + ": no alert has a paging severity, so every outage would be a blind spot; set"
- + " severity: page on at least one alert");
+              + " severity: page on at least one alert");
     }
     if (needsPager && scenario.workloads().isEmpty()) {
       throw new NothingToSearchException(
           request.file()
               + ": no workloads, so the SLO cannot be measured; add a workload or use "
- + "--promise invariant");
+              + "--promise invariant");
     }
     if (request.promises().equals(Set.of(PromiseKind.SERVICE_LEVEL))
         && expectations(false).isEmpty()) {
       throw new NothingToSearchException(
           request.file()
               + ": no service-level expectation to check; add one under expect, such as { "
- + "measure: longest-outage, comparator: at-most, value: 30s }");
+              + "measure: longest-outage, comparator: at-most, value: 30s }");
     }
   }
 

@@ -120,8 +120,8 @@ public final class Search {
         for (Breach breach : promise.breaches(trial)) {
           throw new NothingToSearchException(
               ("%s: a property is violated with no fault injected (seed %d): %s; fix the "
- + "scenario, or choose another --promise if the expectation depends on the "
- + "scenario's timeline")
+                      + "scenario, or choose another --promise if the expectation depends on the "
+                      + "scenario's timeline")
                   .formatted(request.file(), trial.schedule().seed(), breach.what()));
         }
       }

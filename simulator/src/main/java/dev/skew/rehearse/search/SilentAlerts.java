@@ -77,16 +77,14 @@ final class SilentAlerts {
         episodes.stream().mapToLong(each -> heldMillis(each, intervalMillis)).max().orElse(-1);
     if (longest >= 0) {
       String reason =
-          "pending for only %s (for: %s)"
-              .formatted(words(longest), words(alert.forMillis()));
+          "pending for only %s (for: %s)".formatted(words(longest), words(alert.forMillis()));
       return Optional.of(new SilentAlert(alert.name(), Cause.WAITING, reason));
     }
     return Optional.of(
         blindness(alert.expression())
             .map(
                 unread ->
-                    new SilentAlert(
-                        alert.name(), Cause.BLIND, "no series match " + shown(unread)))
+                    new SilentAlert(alert.name(), Cause.BLIND, "no series match " + shown(unread)))
             .orElseGet(() -> unmet(alert, intervalMillis)));
   }
 

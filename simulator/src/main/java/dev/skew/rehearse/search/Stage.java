@@ -58,7 +58,8 @@ final class Stage {
       if (!text.startsWith("{", start(root))) {
         return stage;
       }
-      problems.add(1, 1, "", "search requires block-style YAML; put each top-level key on its own line");
+      problems.add(
+          1, 1, "", "search requires block-style YAML; put each top-level key on its own line");
     }
     problems.throwIfAny();
     return stage;

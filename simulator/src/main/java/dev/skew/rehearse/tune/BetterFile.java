@@ -105,7 +105,10 @@ public final class BetterFile {
     }
     String margin = text.lines().anyMatch(line -> line.startsWith("- ")) ? "" : "  ";
     StringBuilder group = new StringBuilder(text.endsWith("\n") ? text : text + "\n");
-    group.append("\n").append(margin).append("# Added by skew tune to detect faults that the rules above miss.\n");
+    group
+        .append("\n")
+        .append(margin)
+        .append("# Added by skew tune to detect faults that the rules above miss.\n");
     group.append(margin).append("- name: found_by_tuning\n");
     group.append(margin).append("  interval: 15s\n");
     group.append(margin).append("  rules:\n");

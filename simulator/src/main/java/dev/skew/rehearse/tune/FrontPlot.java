@@ -53,7 +53,7 @@ final class FrontPlot {
     StringBuilder svg = new StringBuilder();
     svg.append(
         ("<svg viewBox=\"0 0 640 232\" font-size=\"10\" role=\"img\" "
- + "aria-label=\"Candidate settings for %s\">%n")
+                + "aria-label=\"Candidate settings for %s\">%n")
             .formatted(HtmlPage.escaped(rule.name())));
     svg.append(
         "<path d=\"M%1$d %2$dV%3$dH%4$d\" fill=\"none\" stroke=\"#888\"/>%n"

@@ -80,7 +80,8 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       Matcher form = FORM.matcher(each.strip());
       if (!form.matches()) {
         throw new IllegalArgumentException(
-            "invalid requirement '%s'; expected a comparison such as recall>=0.95".formatted(each.strip()));
+            "invalid requirement '%s'; expected a comparison such as recall>=0.95"
+                .formatted(each.strip()));
       }
       all.add(
           new Requirement(

@@ -47,8 +47,8 @@ public final class TuningPage {
     }
     page.append(
         ("<footer>Seeds %d to %d, each run with and without a fault (%,d runs). "
- + "Brackets show 95 %% confidence intervals. Settings were selected on seeds up"
- + " to %d and validated on the rest.</footer>%n</main>%n</html>%n")
+                + "Brackets show 95 %% confidence intervals. Settings were selected on seeds up"
+                + " to %d and validated on the rest.</footer>%n</main>%n</html>%n")
             .formatted(
                 tuning.seeds().first(),
                 tuning.seeds().last(),
@@ -74,7 +74,15 @@ public final class TuningPage {
   }
 
   private void faults(Tuning tuning) {
-    heading("Recall and time to detect", "fault", "recall", "p50", "p95", "p99", "medal", "first alert");
+    heading(
+        "Recall and time to detect",
+        "fault",
+        "recall",
+        "p50",
+        "p95",
+        "p99",
+        "medal",
+        "first alert");
     tuning
         .whole()
         .found()
@@ -136,7 +144,8 @@ public final class TuningPage {
   }
 
   private void against(Score present, Score old) {
-    heading("Comparison with the baseline rules", "fault", "detected", "baseline", "p50", "baseline");
+    heading(
+        "Comparison with the baseline rules", "fault", "detected", "baseline", "p50", "baseline");
     present.found().forEach((fault, found) -> compared(fault, found, old.found().get(fault)));
     page.append("</table>\n<p>False positives per week: ")
         .append(Figures.inVain(present))
@@ -160,7 +169,14 @@ public final class TuningPage {
     if (additions.isEmpty()) {
       return;
     }
-    heading("Built-in rules that detect the missed faults", "fault", "rule", "expr", "for", "recall", "p50");
+    heading(
+        "Built-in rules that detect the missed faults",
+        "fault",
+        "rule",
+        "expr",
+        "for",
+        "recall",
+        "p50");
     additions.forEach(
         (fault, addition) -> {
           Found found = addition.of(fault);
@@ -185,8 +201,9 @@ public final class TuningPage {
       Advice advice = rule.advice().get();
       page.append("<p>Recommended: <code>")
           .append(escaped(String.join(", ", Figures.changes(rule, advice.version()))))
-          .append("</code></p>\n<table><tr><th>fault<th>detected<th>baseline<th>p50<th>baseline"
- + "</tr>\n");
+          .append(
+              "</code></p>\n<table><tr><th>fault<th>detected<th>baseline<th>p50<th>baseline"
+                  + "</tr>\n");
       advice
           .after()
           .found()

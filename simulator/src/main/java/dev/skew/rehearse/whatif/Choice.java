@@ -41,7 +41,7 @@ final class Choice {
     List<Act> past = matching(what, Act.from(0, base));
     if (!past.isEmpty()) {
       return ("it ran at %s, before the fork at %s; fork earlier, or add a command that "
- + "reverts it")
+              + "reverts it")
           .formatted(Fork.instant(past.get(0).atNanos()), Fork.instant(atNanos));
     }
     return "no matching command" + this;

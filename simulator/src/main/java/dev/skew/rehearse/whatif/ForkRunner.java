@@ -52,7 +52,7 @@ public record ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executo
       throw new ForkException(
           List.of(
               ("the baseline stopped on an invariant violation at %s, before the fork at %s;"
- + " fork earlier")
+                      + " fork earlier")
                   .formatted(Fork.instant(endNanos), Fork.instant(fork.atNanos()))));
     }
     return new RunComparison(

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
       "Estimate the cost of a design decision that weakens consistency.",
       "",
       "Runs the same workload and seeds with and without the decision. Reports "
- + "conflicts, manual fixes, lost updates and their cost per day, with 95 %% "
- + "confidence intervals."
+          + "conflicts, manual fixes, lost updates and their cost per day, with 95 %% "
+          + "confidence intervals."
     })
 final class DebtCommand implements Callable<Integer> {
 
@@ -59,7 +59,8 @@ final class DebtCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException {
     if (seeds.count() < 2) {
-      throw new BadInputException("--seeds: a confidence interval requires at least two seeds, such as 1..10");
+      throw new BadInputException(
+          "--seeds: a confidence interval requires at least two seeds, such as 1..10");
     }
     Ledger ledger = ledger();
     if (format.isJson()) {
@@ -112,7 +113,7 @@ final class DebtCommand implements Callable<Integer> {
       if (report.virtualNanos() < scenario.duration().toNanos()) {
         throw new BadInputException(
             ("%s the decision, seed %d stopped on an invariant violation at %s; list the "
- + "violation under expect in the scenario")
+                    + "violation under expect in the scenario")
                 .formatted(side, seed, Words.clock(report.virtualNanos())));
       }
       tolls.add(tally.of(report));

@@ -45,7 +45,7 @@ final class DebtText {
     out.println();
     out.printf(
         "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
- + " %d seeds.%n",
+            + " %d seeds.%n",
         console.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
     out.flush();
   }

@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
       "Compare the simulation with measurements of a real etcd cluster.",
       "",
       "Repeats each recorded experiment with the cluster size, delay, packet loss "
- + "and failure mode in its CSV file. Prints the sample count, p50, p90 and p99 "
- + "of each metric, and the Kolmogorov-Smirnov distance with its p-value. Exits "
- + "0 if the differences are consistent with sampling error and every checked "
- + "behavior is reproduced."
+          + "and failure mode in its CSV file. Prints the sample count, p50, p90 and p99 "
+          + "of each metric, and the Kolmogorov-Smirnov distance with its p-value. Exits "
+          + "0 if the differences are consistent with sampling error and every checked "
+          + "behavior is reproduced."
     })
 final class FidelityCommand implements Callable<Integer> {
 

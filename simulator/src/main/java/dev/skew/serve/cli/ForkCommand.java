@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
       "Branch a run at a given time and compare the branch with the baseline.",
       "",
       "Verifies that both runs are identical up to the fork. Exits 0 if the branch "
- + "meets the scenario's expectations."
+          + "meets the scenario's expectations."
     })
 final class ForkCommand implements Callable<Integer> {
 
@@ -56,7 +56,7 @@ final class ForkCommand implements Callable<Integer> {
       paramLabel = "COMMAND",
       description =
           "Command to add to the branch. Runs at the fork unless prefixed with a time, "
- + "as in '5m10s chaos network heal'. Repeatable.")
+              + "as in '5m10s chaos network heal'. Repeatable.")
   private List<String> with = List.of();
 
   @Option(
@@ -64,7 +64,7 @@ final class ForkCommand implements Callable<Integer> {
       paramLabel = "MATCH",
       description =
           "Timeline entry or operator action to omit from the branch, by ID or by a "
- + "substring of its command. Repeatable.")
+              + "substring of its command. Repeatable.")
   private List<String> without = List.of();
 
   @Option(names = "--alerts", description = "Also compare alerts, using the built-in rules.")

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
       "Import an incident timeline and compare it with a run.",
       "",
       "Reads JSONL, CSV or PagerDuty log entries (see docs/import.md). With "
- + "--scenario or --recording, injects the timeline's faults and compares its "
- + "metrics with the run. Otherwise, validates and prints the timeline."
+          + "--scenario or --recording, injects the timeline's faults and compares its "
+          + "metrics with the run. Otherwise, validates and prints the timeline."
     })
 final class ImportCommand implements Callable<Integer> {
 
@@ -53,8 +53,7 @@ final class ImportCommand implements Callable<Integer> {
       names = "--begins",
       paramLabel = "TIME",
       converter = Until.Converter.class,
-      description =
-          "Virtual time at which the incident starts, such as 30s (default: 0s).")
+      description = "Virtual time at which the incident starts, such as 30s (default: 0s).")
   private Until begins = new Until(Duration.ZERO);
 
   @Mixin private TextOrJson format = new TextOrJson();

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
       "Score a team's readiness for timing and consistency failures.",
       "",
       "Scores 15 items from 0 to 5. A server uses runs from the last 30 days as "
- + "evidence and falls back to the team's self-assessment. Without a server, "
- + "only --answers is scored."
+          + "evidence and falls back to the team's self-assessment. Without a server, "
+          + "only --answers is scored."
     })
 final class MaturityCommand implements Callable<Integer> {
 
@@ -40,7 +40,7 @@ final class MaturityCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Self-assessment with a score from 0 to 5 per item, such as 'playbooks: 3'. "
- + "With --server, replaces the stored answers.")
+              + "With --server, replaces the stored answers.")
   private @Nullable Path answers;
 
   @Mixin private TextOrJson format = new TextOrJson();

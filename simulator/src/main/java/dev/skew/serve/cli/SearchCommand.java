@@ -34,8 +34,8 @@ import picocli.CommandLine.TypeConversionException;
       "Find minimal fault schedules that violate a property.",
       "",
       "Injects different faults in each run, and shrinks each violation to a "
- + "scenario and seed that reproduce it. With --rules, looks for alerting blind "
- + "spots: SLO violations that last longer than --grace without a page."
+          + "scenario and seed that reproduce it. With --rules, looks for alerting blind "
+          + "spots: SLO violations that last longer than --grace without a page."
     })
 final class SearchCommand implements Callable<Integer> {
 
@@ -49,8 +49,9 @@ final class SearchCommand implements Callable<Integer> {
       paramLabel = "SCENARIO",
       arity = "0..1",
       defaultValue = "plain-cluster",
-      description = "Scenario file or built-in name; its timeline is ignored (default: "
- + "${DEFAULT-VALUE}).")
+      description =
+          "Scenario file or built-in name; its timeline is ignored (default: "
+              + "${DEFAULT-VALUE}).")
   private Path scenario = Path.of("");
 
   @Option(
@@ -65,7 +66,7 @@ final class SearchCommand implements Callable<Integer> {
       converter = PromiseConverter.class,
       description =
           "Property to check: invariant, service-level, medal or alert. Repeatable "
- + "(default: alert with --rules, otherwise invariant and service-level).")
+              + "(default: alert with --rules, otherwise invariant and service-level).")
   private List<PromiseKind> promises = List.of();
 
   @Option(
@@ -73,8 +74,7 @@ final class SearchCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       converter = Until.Converter.class,
       defaultValue = "2m",
-      description =
-          "Longest acceptable SLO violation without a page (default: ${DEFAULT-VALUE}).")
+      description = "Longest acceptable SLO violation without a page (default: ${DEFAULT-VALUE}).")
   private Until grace = new Until(Duration.ofMinutes(2));
 
   @Option(
@@ -115,10 +115,12 @@ final class SearchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException, IOException {
     if (runs < 1 || runs > RUNS_MAX) {
-      throw new BadInputException("--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
+      throw new BadInputException(
+          "--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
     }
     if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must be between 1 and %d, got %d".formatted(JOBS_MAX, jobs));
+      throw new BadInputException(
+          "--jobs must be between 1 and %d, got %d".formatted(JOBS_MAX, jobs));
     }
     ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
     SearchRequest request = request(file);
@@ -216,7 +218,9 @@ final class SearchCommand implements Callable<Integer> {
     public PromiseKind convert(String text) {
       return PromiseKind.of(text)
           .orElseThrow(
-              () -> new TypeConversionException("unknown property '" + text + "'; expected one of " + PromiseKind.LABELS));
+              () ->
+                  new TypeConversionException(
+                      "unknown property '" + text + "'; expected one of " + PromiseKind.LABELS));
     }
   }
 }

@@ -53,7 +53,7 @@ final class TriedText {
     pairs(result.pairs());
     out.println(
         "Not covered: Byzantine nodes, deployments, operator actions, more than four "
- + "faults per run");
+            + "faults per run");
   }
 
   private void pairs(List<TriedPair> pairs) {
@@ -67,7 +67,9 @@ final class TriedText {
         "Covered %,d of %,d fault pairs%s%n",
         pairs.size() - never.size(),
         pairs.size(),
-        never.isEmpty() || never.size() > NAMED_MAX ? "" : "; missing: " + String.join(", ", never));
+        never.isEmpty() || never.size() > NAMED_MAX
+            ? ""
+            : "; missing: " + String.join(", ", never));
   }
 
   private static Map<String, List<Tried>> by(Function<Tried, String> key, List<Tried> tried) {

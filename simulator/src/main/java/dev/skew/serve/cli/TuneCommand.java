@@ -36,9 +36,9 @@ import picocli.CommandLine.TypeConversionException;
       "Evaluate alert rules against simulated faults and recommend changes.",
       "",
       "Reports recall, time to detect and false positives. Each seed runs once with"
- + " one of the scenario's faults, in rotation, and once with no fault. "
- + "Thresholds and 'for' durations are selected on the first half of the seeds "
- + "and validated on the second half."
+          + " one of the scenario's faults, in rotation, and once with no fault. "
+          + "Thresholds and 'for' durations are selected on the first half of the seeds "
+          + "and validated on the second half."
     })
 final class TuneCommand implements Callable<Integer> {
 
@@ -83,7 +83,7 @@ final class TuneCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Alertmanager configuration. Makes --require apply to notifications, "
- + "including Alertmanager delays, instead of firing alerts.")
+              + "including Alertmanager delays, instead of firing alerts.")
   private @Nullable Path routing;
 
   @Option(
@@ -92,14 +92,13 @@ final class TuneCommand implements Callable<Integer> {
       converter = Requirements.class,
       description =
           "Exit 1 unless the rule file meets these requirements, such as "
- + "recall>=0.95,p95-delay<=2m,false-pages<=1/week.")
+              + "recall>=0.95,p95-delay<=2m,false-pages<=1/week.")
   private List<Requirement> requirements = List.of();
 
   @Option(
       names = "--write",
       paramLabel = "FILE",
-      description =
-          "Write a copy of the rule file with the recommendations applied.")
+      description = "Write a copy of the rule file with the recommendations applied.")
   private @Nullable Path better;
 
   @Option(
@@ -113,7 +112,7 @@ final class TuneCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Export the first miss of each fault and the first false positive as promtool"
- + " rule tests and OpenMetrics files.")
+              + " rule tests and OpenMetrics files.")
   private @Nullable Path export;
 
   @Option(
@@ -165,8 +164,7 @@ final class TuneCommand implements Callable<Integer> {
             services.runner(),
             ScenarioFile.read(scenario, services.parser(), model.value()).scenario());
     if (rehearsal.faults().isEmpty()) {
-      throw new BadInputException(
-          scenario + ": no faults to detect; add a fault to the timeline");
+      throw new BadInputException(scenario + ": no faults to detect; add a fault to the timeline");
     }
     TuneExport target = export == null ? null : TuneExport.into(export);
     Tuning tuning = live(rehearsal, new Study(book, old));
@@ -177,7 +175,10 @@ final class TuneCommand implements Callable<Integer> {
       target.write(
           tuning,
           rehearsal,
-          new RuleFiles(List.of(InputFiles.locate(rules, BuiltIns.Kind.RULES)), file.groups(), rehearsal.scenario().model()),
+          new RuleFiles(
+              List.of(InputFiles.locate(rules, BuiltIns.Kind.RULES)),
+              file.groups(),
+              rehearsal.scenario().model()),
           console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
@@ -194,7 +195,10 @@ final class TuneCommand implements Callable<Integer> {
       write(better, BetterFile.of(rules.toString(), text, report.tuning()));
     } catch (BadFileException e) {
       throw new BadInputException(
-          better + ": not written: cannot edit the YAML layout of " + rules + "; apply the recommendations manually");
+          better
+              + ": not written: cannot edit the YAML layout of "
+              + rules
+              + "; apply the recommendations manually");
     }
     if (format == TuneFormat.TEXT) {
       sayHowToCheck(better);
@@ -215,9 +219,10 @@ final class TuneCommand implements Callable<Integer> {
         .out()
         .printf(
             "%nRecommended rules written to %s. To validate them on new seeds:%n  %s "
- + "tune %s --against %s --scenario %s%s --seeds %d..%d%n",
+                + "tune %s --against %s --scenario %s%s --seeds %d..%d%n",
             file,
-            services.program(), Words.quoted(file.toString()),
+            services.program(),
+            Words.quoted(file.toString()),
             Words.quoted(rules.toString()),
             Words.quoted(scenario.toString()),
             model.argument(),
@@ -245,7 +250,7 @@ final class TuneCommand implements Callable<Integer> {
     if (seeds.count() < 2) {
       throw new BadInputException(
           "--seeds: at least two seeds are required, one half to select settings and "
- + "one to validate them; use a range such as 1..100");
+              + "one to validate them; use a range such as 1..100");
     }
   }
 

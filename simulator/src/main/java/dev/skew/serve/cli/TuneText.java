@@ -56,7 +56,7 @@ final class TuneText {
     if (tuning.cutShort() > 0) {
       out.printf(
           "%s stopped early on an invariant violation; results up to that point are "
- + "included.%n",
+              + "included.%n",
           Words.count(tuning.cutShort(), "run"));
     }
     findings(report.findings());
@@ -111,7 +111,15 @@ final class TuneText {
 
   private void rules(List<OfRule> rules, int width) {
     title("Rules that fired");
-    row(RULE, padded("rule", width), "fault", "recall", "p50", "p95", "false positives/week", "reset");
+    row(
+        RULE,
+        padded("rule", width),
+        "fault",
+        "recall",
+        "p50",
+        "p95",
+        "false positives/week",
+        "reset");
     for (OfRule rule : rules) {
       if (rule.silence().isEmpty()) {
         rule(rule, width);
@@ -246,7 +254,11 @@ final class TuneText {
     tuning.additions().forEach((fault, addition) -> addition(fault, addition, recorded));
     tuning
         .missed()
-        .forEach(fault -> row("# %s: no built-in rule detects this fault without false positives", fault.label()));
+        .forEach(
+            fault ->
+                row(
+                    "# %s: no built-in rule detects this fault without false positives",
+                    fault.label()));
     if (isAny || !tuning.additions().isEmpty()) {
       out.printf(
           "%nSelected on seeds %d..%d; the figures above are from held-out seeds %d..%d.%n",

@@ -79,6 +79,7 @@ class DecisionTest {
             "guess.yml:5:8: since: must be a date such as 2026-11-01, got yesterday",
             "guess.yml:6:1: price: unknown key; did you mean prices?",
             "guess.yml:7:23: prices.hourlyRate: must be an amount such as 12.50, got -60",
-            "guess.yml:7:9: prices: missing key revenueLossPerConflict: the cost of refunds" + " and lost customers per conflict");
+            "guess.yml:7:9: prices: missing key revenueLossPerConflict: the cost of refunds"
+                + " and lost customers per conflict");
   }
 }

@@ -105,7 +105,8 @@ class ForkTest {
   @Test
   void aRunHasNoFutureAfterItsEnd() {
     assertThatThrownBy(() -> Fork.of(base, seconds(30), List.of(), List.of("beat")))
-        .hasMessage("the fork time must be at least 0s and before the end of the run at 30s, got 30s");
+        .hasMessage(
+            "the fork time must be at least 0s and before the end of the run at 30s, got 30s");
   }
 
   private static List<String> begun(Future future, String line) {

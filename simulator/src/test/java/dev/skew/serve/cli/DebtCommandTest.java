@@ -65,7 +65,8 @@ class DebtCommandTest {
     Answer answer = new Terminal(stopped).type("debt", SHIPPED);
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).startsWith("without the decision, seed 1 stopped on an invariant violation at 0:01.000");
+    assertThat(answer.err())
+        .startsWith("without the decision, seed 1 stopped on an invariant violation at 0:01.000");
   }
 
   @Test

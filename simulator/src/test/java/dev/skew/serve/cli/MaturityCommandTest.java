@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class MaturityCommandTest {
   @Test
   void scoresTheExampleAnswersWithoutAServer() {
-    Answer answer = new Terminal(new Simulation()).type("maturity", "--answers", "../docs/answers.yaml");
+    Answer answer =
+        new Terminal(new Simulation()).type("maturity", "--answers", "../docs/answers.yaml");
 
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
     assertThat(answer.out())

@@ -83,7 +83,8 @@ class SearchCommandTest {
         SCENARIO,
         "--promise",
         "speed");
-    assertRefused("--grace must be greater than 0s", SCENARIO, "--promise", "alert", "--grace", "1h");
+    assertRefused(
+        "--grace must be greater than 0s", SCENARIO, "--promise", "alert", "--grace", "1h");
   }
 
   private static void assertRefused(String why, String... arguments) {

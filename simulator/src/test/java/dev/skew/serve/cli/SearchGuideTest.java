@@ -31,11 +31,8 @@ class SearchGuideTest {
 
   private static int run(Path scenario, String command) {
     String[] words =
-        command
-            .replace("skew ", "")
-            .replace("slow-disk.yaml", scenario.toString())
-            
-            .split(" ");
+        command.replace("skew ", "").replace("slow-disk.yaml", scenario.toString()).split(" ");
+
     return new Terminal(new Simulation()).type(words).exitCode();
   }
 }

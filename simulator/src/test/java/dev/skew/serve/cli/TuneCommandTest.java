@@ -96,7 +96,8 @@ class TuneCommandTest {
 
   @Test
   void exportedTestsFindBuiltInRules() {
-    new Terminal(new Simulation()).type("tune", "up-only", "--scenario=" + scenario, "--seeds=1..2", "--export=" + folder);
+    new Terminal(new Simulation())
+        .type("tune", "up-only", "--scenario=" + scenario, "--seeds=1..2", "--export=" + folder);
     Path test = folder.resolve("small-1-clock-skew.tests.yml");
 
     assertThat(test).content().contains("blind-spots/up-only.yml");
@@ -138,7 +139,8 @@ class TuneCommandTest {
     assertRefused(tune("groups: [{name: g, rules: []}]"), "no alerting rules");
     assertRefused(tune(RULES.replace("0.2", "0.2x")), "invalid PromQL");
     assertRefused(tune(RULES, "--against", folder.resolve("old.yml").toString()), "no such file");
-    assertRefused(tune(RULES, "--write", folder.resolve("no/b.yml").toString()), "directory does not exist");
+    assertRefused(
+        tune(RULES, "--write", folder.resolve("no/b.yml").toString()), "directory does not exist");
     assertRefused(tune(RULES, "--seeds", "1..1"), "--seeds");
     assertRefused(tune(RULES, "--seeds", "9..2"), "--seeds");
     assertRefused(tune(RULES, "--seeds", "many"), "--seeds");
