@@ -37,7 +37,9 @@ class SearchCommandTest {
     String[] words = again.strip().replaceFirst("\\S+ ", "").split(" ");
     Answer run = new Terminal(new Simulation()).type(words);
     assertThat(run.exitCode()).as(again + run.err()).isEqualTo(ExitCode.FAILED);
-    assertThat(run.out()).contains("longest-unpaged-outage at-most 120 s").doesNotContain("Pages");
+    assertThat(run.out())
+        .contains("longest-unpaged-outage at-most 120 s")
+        .doesNotContain("Notifications");
   }
 
   @Test
