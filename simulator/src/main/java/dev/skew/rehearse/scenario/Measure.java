@@ -65,7 +65,7 @@ public enum Measure implements Labelled {
   WRITE_AVAILABILITY_MAJORITY(
       "write-availability-majority",
       Unit.SHARE,
-      "write success rate on nodes that could reach a majority (consensus operations)"),
+      "write success rate, excluding etcd nodes that could not reach a majority (operations)"),
   READ_AVAILABILITY("read-availability", Unit.SHARE, "read success rate (operations)"),
   MINORITY_READ_AVAILABILITY(
       "minority-read-availability",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 
+import dev.skew.world.fault.FaultGrammar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +67,7 @@ public final class ScenarioSchema {
     measures(text);
     events(text);
     invariants(text);
+    text.append("\n## Commands\n\n").append(FaultGrammar.reference());
     
     return text.toString();
   }

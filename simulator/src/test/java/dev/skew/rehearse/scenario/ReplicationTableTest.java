@@ -71,7 +71,7 @@ class ReplicationTableTest {
             """);
 
     assertThat(problems).anyMatch(each -> each.contains("waitForPosition: is for target replicas"));
-    assertThat(problems).anyMatch(each -> each.contains("needs nodes of role store"));
+    assertThat(problems).anyMatch(each -> each.contains("requires nodes of role store"));
   }
 
   @Test

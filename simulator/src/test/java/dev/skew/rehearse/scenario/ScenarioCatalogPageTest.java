@@ -38,7 +38,7 @@ class ScenarioCatalogPageTest {
   }
 
   private static String table() throws IOException, ScenarioException {
-    StringBuilder table = new StringBuilder("| file | what it teaches |\n| --- | --- |\n");
+    StringBuilder table = new StringBuilder("| Scenario | Takeaway |\n| --- | --- |\n");
     for (Path file : ScenarioSchemaTest.shipped()) {
       String path = ScenarioSchemaTest.FOLDER.relativize(file).toString();
       Scenario scenario = ScenarioReader.read(file);

@@ -80,9 +80,9 @@ class ScenarioMistakesTest {
                     - { version: v2.2.0, encoding: 0 }
                 """))
         .containsExactly(
-            "test.yaml:7:22: store.beacons.fanout: must lie in [1, 3], got 4",
+            "test.yaml:7:22: store.beacons.fanout: must be between 1 and 3, got 4",
             "test.yaml:9:35: store.versions[0].rowHash: must be murmur3 or xxhash64, got md5",
-            "test.yaml:10:36: store.versions[1].encoding: must lie in [1, 1000], got 0");
+            "test.yaml:10:36: store.versions[1].encoding: must be between 1 and 1000, got 0");
   }
 
   @Test
@@ -102,8 +102,7 @@ class ScenarioMistakesTest {
                     - { version: v2.1.0 }
                 """))
         .containsExactly(
-            "test.yaml:7:12: store.beacons: interval must be given and more than 0s, such as 1s;"
-                + " without it there are no beacons",
+            "test.yaml:7:12: store.beacons: interval must be set above 0s to enable beacons, such as 1s",
             "test.yaml:9:5: store.versions: has v2.1.0 twice; keep one");
   }
 
@@ -152,9 +151,9 @@ class ScenarioMistakesTest {
                   - { at: 3s, fault: chaos store merge --keyspace cart }
                 """))
         .containsExactly(
-            "test.yaml:12:22: timeline[0].fault: there is no workload confg; did you mean config?",
-            "test.yaml:13:22: timeline[1].fault: there is no workload confg; did you mean config?",
-            "test.yaml:14:22: timeline[2].fault: there is no keyspace cart; did you mean carts?");
+            "test.yaml:12:22: timeline[0].fault: unknown workload \"confg\"; did you mean config?",
+            "test.yaml:13:22: timeline[1].fault: unknown workload \"confg\"; did you mean config?",
+            "test.yaml:14:22: timeline[2].fault: unknown keyspace \"cart\"; did you mean carts?");
   }
 
   @Test
@@ -163,17 +162,14 @@ class ScenarioMistakesTest {
 
     assertThat(problems)
         .containsExactly(
-            "test.yaml:1:7: name: must be a name in lower case with digits and dashes, such as"
-                + " eu-west-1, got Test One",
+            "test.yaml:1:7: name: must be a name such as eu-west-1 (up to 63 lowercase letters, digits and hyphens, starting with a letter), got Test One",
             "test.yaml:2:11: duration: must not be negative, got -5m",
-            "test.yaml:3:8: start: must be a date in UTC from 1970 on, such as"
-                + " 2026-11-01T09:00:00Z, got yesterday",
+            "test.yaml:3:8: start: must be a UTC timestamp in 1970 or later, such as 2026-11-01T09:00:00Z, got yesterday",
             "test.yaml:5:12: topology.regions: has west twice; keep one",
             "test.yaml:7:15: topology.nodes[0].role: must be etcd or store or mysql or service or"
                 + " client, got etcdd; did you mean etcd?",
-            "test.yaml:8:29: topology.nodes[1].count: must lie in [1, 2000], got 0",
-            "test.yaml:9:43: topology.nodes[2].regions[0]: there is no region wset; did you mean"
-                + " west?",
+            "test.yaml:8:29: topology.nodes[1].count: must be between 1 and 2000, got 0",
+            "test.yaml:9:43: topology.nodes[2].regions[0]: unknown region \"wset\"; did you mean west?",
             "test.yaml:11:3: consensus.electoin: unknown key; did you mean election?",
             "test.yaml:12:9: consensus.tick: must be a duration such as 250ms, 10s, 5m, 2h or 1d,"
                 + " got 100 without a unit: ms, s, m, h or d",
@@ -185,7 +181,7 @@ class ScenarioMistakesTest {
             "test.yaml:19:11: links.default.loss: must lie in [0%, 100%], got 120%",
             "test.yaml:20:16: links.default.bandwidth: must be a bandwidth such as 512kbit, 10Mbit"
                 + " or 1Gbit, got 10Mbps",
-            "test.yaml:21:1: links: is there twice; keep one",
+            "test.yaml:21:1: links: duplicate key; remove one",
             "test.yaml:24:5: workloads[0]: needs one of open, closed",
             "test.yaml:26:19: workloads[0].mix.write: must be a number from 0 to 1000000, got many",
             "test.yaml:28:37: timeline[0].fault: there is no command chaos network partitoin; did"
@@ -194,7 +190,7 @@ class ScenarioMistakesTest {
                 + " duration",
             "test.yaml:31:16: expect[0].measure: must be a known name, got"
                 + " recovery-tiem; did you mean recovery-time?",
-            "test.yaml:32:22: expect[1].metric: is no PromQL: unclosed left parenthesis");
+            "test.yaml:32:22: expect[1].metric: invalid PromQL: unclosed left parenthesis");
   }
 
   @Test
@@ -209,7 +205,7 @@ class ScenarioMistakesTest {
                 """);
 
     assertThat(problems).hasSize(2);
-    assertThat(problems.get(0)).contains("unknown key; known are name, ", ", topology, ");
+    assertThat(problems.get(0)).contains("unknown key; expected one of name, ", ", topology, ");
     assertThat(problems.get(1)).contains("must be ", " or recovery-time or ", ", got happiness");
   }
 
@@ -238,17 +234,15 @@ class ScenarioMistakesTest {
                       - { event: fault-injected, workload: v }
                     """))
         .containsExactly(
-            "test.yaml:9:21: clocks.byNode.etcd-7: there is no node etcd-7; did you mean etcd-0?",
-            "test.yaml:11:38: links.betweenNodes[0].to: there is no node stoer-1; did you mean"
-                + " store-1?",
-            "test.yaml:12:38: links.betweenRegions[0].to: there is no region esat; did you mean"
-                + " east?",
-            "test.yaml:16:13: workloads[0].region: there is no region wets; did you mean west?",
-            "test.yaml:18:11: workloads[0].keys: there is no keyspace cart; known are kv",
-            "test.yaml:20:12: workloads[0].route: there is no node store-9; did you mean store-0?",
-            "test.yaml:22:22: timeline[0].fault: there is no node etcd-9; did you mean etcd-0?",
+            "test.yaml:9:21: clocks.byNode.etcd-7: unknown node \"etcd-7\"; did you mean etcd-0?",
+            "test.yaml:11:38: links.betweenNodes[0].to: unknown node \"stoer-1\"; did you mean store-1?",
+            "test.yaml:12:38: links.betweenRegions[0].to: unknown region \"esat\"; did you mean east?",
+            "test.yaml:16:13: workloads[0].region: unknown region \"wets\"; did you mean west?",
+            "test.yaml:18:11: workloads[0].keys: unknown keyspace \"cart\"; expected one of kv",
+            "test.yaml:20:12: workloads[0].route: unknown node \"store-9\"; did you mean store-0?",
+            "test.yaml:22:22: timeline[0].fault: unknown node \"etcd-9\"; did you mean etcd-0?",
             "test.yaml:23:22: timeline[1].fault: there is no role stor; did you mean store?",
-            "test.yaml:25:40: expect[0].workload: there is no workload v; did you mean w?");
+            "test.yaml:25:40: expect[0].workload: unknown workload \"v\"; did you mean w?");
   }
 
   @Test
@@ -287,12 +281,10 @@ class ScenarioMistakesTest {
                 + " replicas at least (2f + 1; 5 for full masking), got 2",
             "test.yaml:10:14: store.byzantine: masks 1 of the replicas, so keyspace b needs a"
                 + " writeQuorum of 2 at least (f + 1), got 1",
-            "test.yaml:10:14: store.byzantine: masks 1 of the replicas, so keyspace c needs"
-                + " sloppyQuorum: false; those who stand in are no witnesses");
+            "test.yaml:10:14: store.byzantine: masks 1 of the replicas, so keyspace c needs sloppyQuorum: false; fallback nodes cannot confirm a value");
     assertThat(problems(HEAD + "store: { byzantine: { detect: false, masking: 1 } }\n"))
         .containsExactly(
-            "test.yaml:9:47: store.byzantine.masking: needs detect: true, which compares who has"
-                + " what first hand");
+            "test.yaml:9:47: store.byzantine.masking: requires detect: true");
   }
 
   @Test
@@ -326,23 +318,19 @@ class ScenarioMistakesTest {
                       - { measure: leaders, comparator: equal, value: 5m, start: 50s, end: 2m }
                     """))
         .containsExactly(
-            "test.yaml:10:14: consensus.heartbeat: must be a whole number of ticks of 100ms",
-            "test.yaml:11:13: consensus.election: must be longer than the heartbeat of 250ms; etcd"
-                + " wants at least five times as much",
-            "test.yaml:12:16: consensus.checkQuorum: must be true where reads are answered from a"
-                + " lease",
+            "test.yaml:10:14: consensus.heartbeat: must be a multiple of the tick interval, 100ms",
+            "test.yaml:11:13: consensus.election: must be longer than the heartbeat of 250ms; etcd requires at least five times the heartbeat",
+            "test.yaml:12:16: consensus.checkQuorum: must be true when unsafe.leaseReads is enabled",
             "test.yaml:15:54: store.keyspaces[0].replicas: must be at most the number of store"
                 + " nodes, 3, got 4",
-            "test.yaml:15:69: store.keyspaces[0].commitWait: needs versions by timestamp:"
-                + " last-write-wins, hlc or db-timestamp, not crdt",
-            "test.yaml:16:38: clocks.default.ntp.minPoll: must be a power of two of seconds such as"
-                + " 64s or 1024s, got 1m",
+            "test.yaml:15:69: store.keyspaces[0].commitWait: requires versioning last-write-wins, hlc or db-timestamp, got crdt",
+            "test.yaml:16:38: clocks.default.ntp.minPoll: must be a power of two in seconds, such as 64s or 1024s, got 1m",
             "test.yaml:21:10: workloads[0].mix: asks the store for linearizable reads; it has"
                 + " quorum, one, all",
             "test.yaml:21:10: workloads[0].mix: asks the store for compareAndSet or transaction; it"
                 + " has neither",
             "test.yaml:22:12: workloads[0].route: cannot be leader: target store has none",
-            "test.yaml:24:11: workloads[0].stop: must be later than its start",
+            "test.yaml:24:11: workloads[0].stop: must be later than start",
             "test.yaml:26:11: timeline[0].at: must be before the end of the run, 1m, got 2m",
             "test.yaml:27:33: timeline[1].until: must not be before at",
             "test.yaml:28:22: timeline[2].fault: 3 of 5 etcd nodes are no minority; at most 2 would"
@@ -356,12 +344,12 @@ class ScenarioMistakesTest {
   @Test
   void absurdSizesAreRefusedWithTheLimit() {
     assertThat(problems("name: a\nduration: 365d\ntopology: { nodes: [{ role: etcd }] }"))
-        .containsExactly("test.yaml:2:11: duration: must lie in [1ms, 31d], got 365d");
+        .containsExactly("test.yaml:2:11: duration: must be between 1ms and 31d, got 365d");
     assertThat(
             problems(
                 "name: a\nduration: 1m\ntopology: { nodes: [{ role: etcd, count: 1000000 }] }"))
         .containsExactly(
-            "test.yaml:3:42: topology.nodes[0].count: must lie in [1, 2000], got 1000000");
+            "test.yaml:3:42: topology.nodes[0].count: must be between 1 and 2000, got 1000000");
     assertThat(
             problems(
                 """
@@ -373,7 +361,7 @@ class ScenarioMistakesTest {
         .containsExactly(
             "test.yaml:4:10: topology.nodes: has 3000 nodes in all, at most 2000 are allowed");
     assertThat(problems(HEAD + "timeline: [{ at: 0s, every: 500us, fault: chaos clear }]"))
-        .containsExactly("test.yaml:9:29: timeline[0].every: must lie in [1ms, 31d], got 500us");
+        .containsExactly("test.yaml:9:29: timeline[0].every: must be between 1ms and 31d, got 500us");
     assertThat(
             problems(
                 HEAD.replace("1m", "1h")
@@ -389,8 +377,7 @@ class ScenarioMistakesTest {
 
     assertThat(problems(HEAD + timeline))
         .containsExactly(
-            "test.yaml:9:61: timeline[0]: between braces a comma ends a value; put quotes around"
-                + " the one that goes on with etcd-1");
+            "test.yaml:9:61: timeline[0]: a comma ends a value inside braces; quote the value that continues with etcd-1");
   }
 
   @Test
@@ -399,7 +386,7 @@ class ScenarioMistakesTest {
         .containsExactly("test.yaml:1:1: naem: unknown key; did you mean name?");
     assertThat(problems("name: a\ntopology: { nodes: [{ count: 3 }] }"))
         .containsExactly(
-            "test.yaml:1:1: needs duration: a duration such as 250ms, from 1ms to 31d",
+            "test.yaml:1:1: missing required key duration; expected a duration such as 250ms, from 1ms to 31d",
             "test.yaml:2:21: topology.nodes[0]: needs role: etcd or store or mysql or service or"
                 + " client");
   }
@@ -421,7 +408,7 @@ class ScenarioMistakesTest {
   @Test
   void anAliasOfItselfIsRefused() {
     assertThat(problems("name: &a [*a]"))
-        .containsExactly("test.yaml:1:7: contains itself by an alias");
+        .containsExactly("test.yaml:1:7: recursive alias: the value contains itself");
   }
 
   @Test
@@ -443,7 +430,7 @@ class ScenarioMistakesTest {
     assertThat(problems("name: a\n\tduration: 1m\n"))
         .singleElement()
         .asString()
-        .startsWith("test.yaml:2:1: is not YAML: ")
+        .startsWith("test.yaml:2:1: invalid YAML: ")
         .endsWith("indent with spaces");
     assertThat(problems("")).singleElement().asString().contains("is empty");
     assertThat(problems("just text")).singleElement().asString().contains("must be a map");
@@ -459,10 +446,10 @@ class ScenarioMistakesTest {
 
     assertThat(problemOf(large))
         .isEqualTo("large.yaml:1:1: a scenario may have 1048576 bytes, this file has 10000000");
-    assertThat(problemOf(latin)).isEqualTo("latin.yaml:1:1: must be text in UTF-8");
+    assertThat(problemOf(latin)).isEqualTo("latin.yaml:1:1: must be UTF-8 text");
     assertThat(problemOf(folder.resolve("none.yaml")))
-        .isEqualTo("none.yaml:1:1: cannot be read: there is no such file");
-    assertThat(problemOf(folder)).endsWith("cannot be read: it is a directory");
+        .isEqualTo("none.yaml:1:1: cannot be read: no such file");
+    assertThat(problemOf(folder)).endsWith("cannot be read: is a directory");
   }
 
   private static String problemOf(Path file) {

@@ -96,7 +96,7 @@ class ServiceScenarioTest {
                       - { name: w, target: services, open: { rate: 1/s }, mix: { quorum: 1 } }
                     """))
         .containsExactly(
-            "test.yaml:13:5: services.edges: has no service bd; did you mean db?",
+            "test.yaml:13:5: services.edges: unknown service \"bd\"; did you mean db?",
             "test.yaml:13:5: services.edges: has db:web, but web does not stand after db in graph;"
                 + " a service calls only later ones",
             "test.yaml:14:52: services.edges[1].retry.cap: must not be shorter than base, 2s",
@@ -121,7 +121,7 @@ class ServiceScenarioTest {
         .containsExactly(
             "test.yaml:5:5: topology.nodes: has no instances of cache; add { role: service,"
                 + " service: cache }",
-            "test.yaml:15:22: timeline[0].fault: there is no service cashe; did you mean cache?");
+            "test.yaml:15:22: timeline[0].fault: unknown service \"cashe\"; did you mean cache?");
   }
 
   @Test
@@ -138,10 +138,8 @@ class ServiceScenarioTest {
                     - { role: service, service: etcd }
                 """))
         .containsExactly(
-            "test.yaml:5:31: topology.nodes[0].service: goes with role service only, not with this"
-                + " one",
-            "test.yaml:6:7: topology.nodes[1]: needs service beside role service: whose instances"
-                + " they are",
+            "test.yaml:5:31: topology.nodes[0].service: is only valid with role service",
+            "test.yaml:6:7: topology.nodes[1]: role service requires the key service, which names the service to run",
             "test.yaml:7:33: topology.nodes[2].service: must not be the name of a role, got etcd");
   }
 
