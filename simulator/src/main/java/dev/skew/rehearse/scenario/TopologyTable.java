@@ -170,7 +170,7 @@ final class TopologyTable {
                           reason ->
                               values.reject(
                                   VERSION,
-                                  "must be one of store.versions, %s, got %s"
+                                  "must be one of store.versions (%s), got %s"
                                       .formatted(names.releases().names(), values.get(VERSION)))));
     }
   }

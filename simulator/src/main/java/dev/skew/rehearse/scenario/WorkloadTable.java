@@ -401,7 +401,7 @@ final class WorkloadTable {
       if (!fitting.contains(consistency)) {
         values.reject(
             MIX_OF,
-            "target %s does not support %s reads; expected one of %s"
+            "target %s does not support %s reads; supported read types: %s"
                 .formatted(
                     target.label(),
                     consistency.label(),

@@ -65,8 +65,7 @@ class ExpectationMistakesTest {
         .containsExactly(
             "test.yaml:10:52: expect[0].value: must be a count such as 3, got 5m",
             "test.yaml:11:36: expect[1].workload: cannot be used with alert or metric, which cover the whole cluster",
-            "test.yaml:12:5: expect[2]: needs one of measure, event, alert, metric, invariant, got"
-                + " event and alert");
+            "test.yaml:12:5: expect[2]: requires exactly one of measure, event, alert, metric, invariant, got event and alert");
   }
 
   @Test

@@ -53,8 +53,8 @@ class ReplicationTableTest {
             """);
 
     assertThat(problems).hasSize(2);
-    assertThat(problems.get(0)).contains("asks the replicas for quorum reads; it has one");
-    assertThat(problems.get(1)).contains("asks the replicas for compareAndSet or transaction");
+    assertThat(problems.get(0)).contains("target replicas does not support quorum reads; supported read types: one");
+    assertThat(problems.get(1)).contains("target replicas does not support compareAndSet or transaction");
   }
 
   @Test
@@ -70,7 +70,7 @@ class ReplicationTableTest {
                 waitForPosition: true
             """);
 
-    assertThat(problems).anyMatch(each -> each.contains("waitForPosition: is for target replicas"));
+    assertThat(problems).anyMatch(each -> each.contains("waitForPosition: is only valid with target replicas"));
     assertThat(problems).anyMatch(each -> each.contains("requires nodes of role store"));
   }
 

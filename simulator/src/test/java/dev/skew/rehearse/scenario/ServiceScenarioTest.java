@@ -97,10 +97,9 @@ class ServiceScenarioTest {
                     """))
         .containsExactly(
             "test.yaml:13:5: services.edges: unknown service \"bd\"; did you mean db?",
-            "test.yaml:13:5: services.edges: has db:web, but web does not stand after db in graph;"
-                + " a service calls only later ones",
+            "test.yaml:13:5: services.edges: invalid edge db:web; list web after db in graph, because a service can only call later ones",
             "test.yaml:14:52: services.edges[1].retry.cap: must not be shorter than base, 2s",
-            "test.yaml:16:60: workloads[0].mix: asks the services for quorum reads; it has read");
+            "test.yaml:16:60: workloads[0].mix: target services does not support quorum reads; supported read types: read");
   }
 
   @Test
@@ -155,7 +154,6 @@ class ServiceScenarioTest {
                   - { at: 1s, fault: chaos service admit --share 10% }
                 """))
         .containsExactly(
-            "test.yaml:5:22: timeline[0].fault: there are no services, the topology has no nodes of"
-                + " role service");
+            "test.yaml:5:22: timeline[0].fault: no services: the topology has no nodes of role service");
   }
 }
