@@ -97,7 +97,8 @@ public final class YamlTree {
     }
     Optional<Node> root = new Compose(settings).composeString(text);
     if (root.isEmpty()) {
-      problems.add(1, 1, "", "empty document; %s requires at least %s".formatted(kind.name(), kind.needs()));
+      problems.add(
+          1, 1, "", "empty document; %s requires at least %s".formatted(kind.name(), kind.needs()));
       return null;
     }
     return isWalkable(root.get()) ? root.get() : null;
@@ -120,9 +121,7 @@ public final class YamlTree {
   /** Counts what an alias stands for each time, so that a bomb shows before it goes off. */
   private boolean isWalkable(Node node) {
     if (++visited > MAX_NODES) {
-      report(
-          node.getStartMark(),
-          "aliases expand to more than %d values".formatted(MAX_NODES));
+      report(node.getStartMark(), "aliases expand to more than %d values".formatted(MAX_NODES));
       return false;
     }
     if (!path.add(node)) {

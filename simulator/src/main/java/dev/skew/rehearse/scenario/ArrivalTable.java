@@ -31,7 +31,11 @@ final class ArrivalTable {
           .make(values -> new Arrival.Open(values.get(RATE), values.get(OPEN_SESSIONS)));
 
   private static final Field<Arrival.Closed, Integer> CLOSED_SESSIONS =
-      Field.required("sessions", SESSIONS, Arrival.Closed::sessions, "Total number of sessions across all clients.");
+      Field.required(
+          "sessions",
+          SESSIONS,
+          Arrival.Closed::sessions,
+          "Total number of sessions across all clients.");
   private static final Field<Arrival.Closed, Duration> THINK =
       Field.of(
           "think",

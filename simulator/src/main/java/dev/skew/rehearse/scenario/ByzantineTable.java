@@ -14,14 +14,16 @@ final class ByzantineTable {
           "detect",
           Scalars.BOOLEAN,
           Byzantine::detect,
-          "Compare replica values on reads. A replica that contradicts two others is" + " quarantined by majority vote.");
+          "Compare replica values on reads. A replica that contradicts two others is"
+              + " quarantined by majority vote.");
 
   private static final Field<Byzantine, Integer> MASKING =
       Field.of(
           "masking",
           Scalars.count(0, MOST_MASKED),
           Byzantine::masking,
-          "Number of Byzantine replicas to tolerate per key (f). Reads require f + 1" + " first-hand copies. Requires replicas >= 2f + 1 and writeQuorum >= f + 1.");
+          "Number of Byzantine replicas to tolerate per key (f). Reads require f + 1"
+              + " first-hand copies. Requires replicas >= 2f + 1 and writeQuorum >= f + 1.");
 
   static final Field<StoreSettings, Byzantine> BYZANTINE =
       Field.of(

@@ -50,7 +50,8 @@ final class CallTable {
   private static final Field<Budget, Boolean> BUDGET_ENABLED =
       Field.of("enabled", Scalars.BOOLEAN, Budget::enabled, "Enable the retry budget.");
   private static final Field<Budget, Double> BUDGET_SHARE =
-      Field.of("share", Scalars.SHARE, Budget::share, "Retries allowed, as a percentage of requests.");
+      Field.of(
+          "share", Scalars.SHARE, Budget::share, "Retries allowed, as a percentage of requests.");
   private static final Field<Budget, Double> BUDGET_MINIMUM =
       Field.of(
           "minPerSecond",
@@ -65,9 +66,7 @@ final class CallTable {
           "Time a request counts toward the budget.");
   private static final ObjectShape<Budget> BUDGET =
       ObjectShape.of(
-              "retry-budget",
-              Budget.DEFAULT,
-              "Retry budget, modeled on Finagle's RetryBudget.")
+              "retry-budget", Budget.DEFAULT, "Retry budget, modeled on Finagle's RetryBudget.")
           .with(BUDGET_ENABLED)
           .with(BUDGET_SHARE)
           .with(BUDGET_MINIMUM)
@@ -84,15 +83,16 @@ final class CallTable {
       Field.of("enabled", Scalars.BOOLEAN, Breaker::enabled, "Enable the circuit breaker.");
   private static final Field<Breaker, Integer> WINDOW =
       Field.of(
-          "window",
-          Scalars.count(1, 100_000),
-          Breaker::window,
-          "Sliding window size, in calls.");
+          "window", Scalars.count(1, 100_000), Breaker::window, "Sliding window size, in calls.");
   private static final Field<Breaker, Integer> MINIMUM_CALLS =
       Field.of(
-          "minimumCalls", Scalars.count(1, 100_000), Breaker::minimumCalls, "Minimum number of calls before the failure rate is evaluated.");
+          "minimumCalls",
+          Scalars.count(1, 100_000),
+          Breaker::minimumCalls,
+          "Minimum number of calls before the failure rate is evaluated.");
   private static final Field<Breaker, Double> FAILURES =
-      Field.of("failures", Scalars.SHARE, Breaker::failures, "Failure rate at which the breaker opens.");
+      Field.of(
+          "failures", Scalars.SHARE, Breaker::failures, "Failure rate at which the breaker opens.");
   private static final Field<Breaker, Duration> OPEN =
       Field.of("open", TIME, Breaker::open, "Time the breaker stays open.");
   private static final Field<Breaker, Integer> TRIALS =
@@ -132,7 +132,8 @@ final class CallTable {
   private static final Field<Cache, Duration> TTL =
       Field.of("ttl", TIME, Cache::ttl, "Time to live of an entry.");
   private static final Field<Cache, Integer> CAPACITY =
-      Field.of("capacity", Scalars.count(1, 1_000_000), Cache::capacity, "Maximum number of entries.");
+      Field.of(
+          "capacity", Scalars.count(1, 1_000_000), Cache::capacity, "Maximum number of entries.");
   private static final Field<Cache, Boolean> DELETE_ON_ERROR =
       Field.of(
           "deleteOnError",
@@ -140,8 +141,7 @@ final class CallTable {
           Cache::deleteOnError,
           "Invalidate the entry when a read fails.");
   private static final ObjectShape<Cache> CACHE =
-      ObjectShape.of(
-              "cache", Cache.DEFAULT, "Read cache in each instance of the caller.")
+      ObjectShape.of("cache", Cache.DEFAULT, "Read cache in each instance of the caller.")
           .with(MODE)
           .with(TTL)
           .with(CAPACITY)
@@ -160,10 +160,16 @@ final class CallTable {
       Field.required("to", Scalars.name("a service name"), Call::to, "Called service.");
   private static final Field<Call, Double> SHARE =
       Field.of(
-          "share", Scalars.SHARE, Call::share, "Percentage of the caller's requests that make this call.");
+          "share",
+          Scalars.SHARE,
+          Call::share,
+          "Percentage of the caller's requests that make this call.");
   private static final Field<Call, Boolean> OPTIONAL =
       Field.of(
-          "optional", Scalars.BOOLEAN, Call::optional, "Let the request succeed even if this call fails.");
+          "optional",
+          Scalars.BOOLEAN,
+          Call::optional,
+          "Let the request succeed even if this call fails.");
   private static final Field<Call, Duration> TIMEOUT =
       Field.of("timeout", TIME, Call::timeout, "Timeout per attempt.");
   private static final Field<Call, Integer> CONCURRENCY =

@@ -21,14 +21,16 @@ final class DrillTable {
       ObjectShape.of(
               "drill-hint",
               new Clue("", "", ""),
-              "Hints for one fault. The third hint, the affected nodes, is generated from the" + " run.")
+              "Hints for one fault. The third hint, the affected nodes, is generated from the"
+                  + " run.")
           .with(FAULT)
           .with(WHERE)
           .with(WHAT)
           .make(values -> new Clue(values.get(FAULT), values.get(WHERE), values.get(WHAT)));
 
   private static final Field<DrillPart, List<Clue>> HINTS =
-      Field.of("hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.");
+      Field.of(
+          "hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.");
 
   static final ObjectShape<DrillPart> DRILL =
       ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.")

@@ -44,10 +44,12 @@ record EitherShape<S, M, T>(
   }
 
   @Override
-  public String type() { return simple.type() + " or " + map.type(); }
+  public String type() {
+    return simple.type() + " or " + map.type();
+  }
 
-@Override
-public String description() {
+  @Override
+  public String description() {
     return simple.description() + ", or " + map.description();
   }
 

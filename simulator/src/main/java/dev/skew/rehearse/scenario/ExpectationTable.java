@@ -75,13 +75,15 @@ final class ExpectationTable {
           "alert",
           Shapes.optional(Scalars.text(200)),
           Parts::alert,
-          "Alert whose firings are counted (default condition: at least 1). Overlapping" + " firings count once.");
+          "Alert whose firings are counted (default condition: at least 1). Overlapping"
+              + " firings count once.");
   private static final Field<Parts, Optional<String>> METRIC =
       Field.of(
           "metric",
           Shapes.optional(Scalars.text(4_096)),
           Parts::metric,
-          "PromQL expression over scraped metrics. It must return at least one series, and" + " all must satisfy the comparison.");
+          "PromQL expression over scraped metrics. It must return at least one series, and"
+              + " all must satisfy the comparison.");
   private static final Field<Parts, Optional<Invariant>> INVARIANT =
       Field.of(
           "invariant",
@@ -105,13 +107,11 @@ final class ExpectationTable {
           "verdict",
           Shapes.optional(Shapes.choice(Verdict.values())),
           Parts::verdict,
-          "Expected result for the invariant (default: holds). With violated or open, a" + " violation does not stop the run.");
+          "Expected result for the invariant (default: holds). With violated or open, a"
+              + " violation does not stop the run.");
   private static final Field<Parts, Map<String, String>> WHERE =
       Field.of(
-          "where",
-          new WhereShape(),
-          Parts::where,
-          "Count only events with these field values.");
+          "where", new WhereShape(), Parts::where, "Count only events with these field values.");
   private static final Field<Parts, Duration> START =
       Field.of("start", INSTANT, Parts::start, "Start of the evaluation window.");
   private static final Field<Parts, Optional<Duration>> END =
@@ -137,18 +137,24 @@ final class ExpectationTable {
           "in",
           Shapes.choice(Seeds.values()),
           Parts::seeds,
-          "Runs of a sweep that must meet the expectation. some-seed never fails a single" + " run.");
+          "Runs of a sweep that must meet the expectation. some-seed never fails a single"
+              + " run.");
   private static final Field<Parts, Optional<String>> WORKLOAD =
       Field.of(
           "workload",
           Shapes.optional(Scalars.name("a workload name")),
           Parts::workload,
-          "Limit an operation measure to this workload, or an invariant to the workload's" + " whole target.");
+          "Limit an operation measure to this workload, or an invariant to the workload's"
+              + " whole target.");
   private static final Field<Parts, String> COMMENT =
       Field.of("comment", Scalars.text(1_000), Parts::comment, "Explanation shown in the report.");
 
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("expectation", TEMPLATE, "A condition on a run. Set exactly one of measure, event, alert, metric and" + " invariant.")
+      ObjectShape.of(
+              "expectation",
+              TEMPLATE,
+              "A condition on a run. Set exactly one of measure, event, alert, metric and"
+                  + " invariant.")
           .with(MEASURE)
           .with(EVENT)
           .with(ALERT)

@@ -16,8 +16,7 @@ import java.util.function.Function;
 final class LinkTable {
 
   private static final Field<Loss, Double> LOSS_PROBABILITY =
-      Field.required(
-          "probability", Scalars.SHARE, Loss::probability, "Long-run loss rate.");
+      Field.required("probability", Scalars.SHARE, Loss::probability, "Long-run loss rate.");
   private static final Field<Loss, Double> LOSS_CORRELATION =
       Field.of(
           "correlation",
@@ -44,13 +43,13 @@ final class LinkTable {
                       values.get(LOSS_BURST)));
 
   private static final Field<Reorder, Double> REORDER_PROBABILITY =
-      Field.required("probability", Scalars.SHARE, Reorder::probability, "Probability that an eligible packet is reordered.");
+      Field.required(
+          "probability",
+          Scalars.SHARE,
+          Reorder::probability,
+          "Probability that an eligible packet is reordered.");
   private static final Field<Reorder, Integer> REORDER_GAP =
-      Field.of(
-          "gap",
-          Scalars.count(1, 1_000_000),
-          Reorder::gap,
-          "Every Nth packet is eligible.");
+      Field.of("gap", Scalars.count(1, 1_000_000), Reorder::gap, "Every Nth packet is eligible.");
   private static final ObjectShape<Reorder> REORDER_MAP =
       ObjectShape.of(
               "reorder",
@@ -109,10 +108,7 @@ final class LinkTable {
           "Percentage of packets reordered.");
   private static final Field<Link, Double> CORRUPT =
       Field.of(
-          "corrupt",
-          Scalars.SHARE,
-          Link::corrupt,
-          "Percentage of packets with a flipped bit.");
+          "corrupt", Scalars.SHARE, Link::corrupt, "Percentage of packets with a flipped bit.");
   private static final Field<Link, Bandwidth> BANDWIDTH =
       Field.of(
           "bandwidth",
@@ -125,11 +121,7 @@ final class LinkTable {
           Link::bandwidth,
           "Bandwidth limit (default: unlimited).");
   private static final Field<Link, Boolean> FIFO =
-      Field.of(
-          "fifo",
-          Scalars.BOOLEAN,
-          Link::fifo,
-          "Preserve packet order despite jitter.");
+      Field.of("fifo", Scalars.BOOLEAN, Link::fifo, "Preserve packet order despite jitter.");
 
   private static final List<Field<Link, ?>> LINK_FIELDS =
       List.of(LATENCY, JITTER_CORRELATION, LOSS, DUPLICATE, REORDER, CORRUPT, BANDWIDTH, FIFO);
@@ -227,7 +219,8 @@ final class LinkTable {
       ObjectShape.of(
               "links",
               LinkSettings.DEFAULT,
-              "Network links. Precedence, highest first: betweenNodes, clients, betweenRegions," + " default.")
+              "Network links. Precedence, highest first: betweenNodes, clients, betweenRegions,"
+                  + " default.")
           .with(STANDARD)
           .with(CLIENTS)
           .with(BETWEEN_REGIONS)

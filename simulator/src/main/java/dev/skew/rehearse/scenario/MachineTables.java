@@ -17,16 +17,9 @@ final class MachineTables {
 
   private static final Field<Disk, Distribution> APPEND =
       Field.of(
-          "append",
-          DistributionTable.DISTRIBUTION,
-          Disk::append,
-          "Latency of a buffered write.");
+          "append", DistributionTable.DISTRIBUTION, Disk::append, "Latency of a buffered write.");
   private static final Field<Disk, Distribution> FSYNC =
-      Field.of(
-          "fsync",
-          DistributionTable.DISTRIBUTION,
-          Disk::fsync,
-          "Latency of an fsync.");
+      Field.of("fsync", DistributionTable.DISTRIBUTION, Disk::fsync, "Latency of an fsync.");
   private static final Field<Disk, Long> CAPACITY =
       Field.of(
           "capacity",
@@ -53,11 +46,7 @@ final class MachineTables {
           Machine::queueBound,
           "Message queue length. Excess messages are dropped.");
   private static final Field<Machine, Distribution> BOOT =
-      Field.of(
-          "boot",
-          DistributionTable.DISTRIBUTION,
-          Machine::boot,
-          "Process startup time.");
+      Field.of("boot", DistributionTable.DISTRIBUTION, Machine::boot, "Process startup time.");
   private static final Field<Machine, Disk> DISK_OF =
       Field.of("disk", DISK, Machine::disk, "Disk latency and capacity.");
   private static final ObjectShape<Machine> MACHINE =
@@ -75,14 +64,9 @@ final class MachineTables {
                       values.get(DISK_OF)));
 
   private static final Field<NodeSettings, Machine> STANDARD_MACHINE =
-      Field.of(
-          "default", MACHINE, NodeSettings::standard, "Defaults for all nodes.");
+      Field.of("default", MACHINE, NodeSettings::standard, "Defaults for all nodes.");
   private static final Field<NodeSettings, Map<String, Machine>> OWN_MACHINES =
-      Field.of(
-              "byNode",
-              Shapes.byNode(MACHINE),
-              NodeSettings::byNode,
-              "Per-node overrides.")
+      Field.of("byNode", Shapes.byNode(MACHINE), NodeSettings::byNode, "Per-node overrides.")
           .inheriting(values -> Map.of("", values.get(STANDARD_MACHINE)));
   static final ObjectShape<NodeSettings> NODES =
       ObjectShape.of("nodes", NodeSettings.DEFAULT, "CPU and disk settings.")
@@ -119,7 +103,10 @@ final class MachineTables {
       Field.required("name", Scalars.text(253), Server::name, "Server name, as shown by ntpq.");
   private static final Field<Server, Integer> STRATUM =
       Field.of(
-          "stratum", Scalars.count(1, 15), Server::stratum, "NTP stratum; 1 is attached to a reference clock.");
+          "stratum",
+          Scalars.count(1, 15),
+          Server::stratum,
+          "NTP stratum; 1 is attached to a reference clock.");
   private static final Field<Server, Duration> SERVER_ERROR =
       Field.of(
           "error",
@@ -144,11 +131,7 @@ final class MachineTables {
   private static final Field<Ntp, Boolean> ENABLED =
       Field.of("enabled", Scalars.BOOLEAN, Ntp::enabled, "Run the NTP daemon.");
   private static final Field<Ntp, Duration> MIN_POLL =
-      Field.of(
-          "minPoll",
-          POLL,
-          Ntp::minPoll,
-          "Minimum poll interval; a power of two in seconds.");
+      Field.of("minPoll", POLL, Ntp::minPoll, "Minimum poll interval; a power of two in seconds.");
   private static final Field<Ntp, Duration> MAX_POLL =
       Field.of("maxPoll", POLL, Ntp::maxPoll, "Maximum poll interval; a power of two in seconds.");
   private static final Field<Ntp, List<Server>> SERVERS =
@@ -189,8 +172,7 @@ final class MachineTables {
           "Drift rate; positive runs fast.");
   private static final Field<Clock, Walk> WALK_OF =
       Field.of("walk", WALK, Clock::walk, "Random walk of the drift rate (default: none).");
-  private static final Field<Clock, Ntp> NTP_OF =
-      Field.of("ntp", NTP, Clock::ntp, "NTP daemon.");
+  private static final Field<Clock, Ntp> NTP_OF = Field.of("ntp", NTP, Clock::ntp, "NTP daemon.");
   private static final ObjectShape<Clock> CLOCK =
       ObjectShape.of("clock", Clock.DEFAULT, "The clock of one node.")
           .with(OFFSET)
@@ -206,14 +188,9 @@ final class MachineTables {
                       values.get(NTP_OF)));
 
   private static final Field<ClockSettings, Clock> STANDARD_CLOCK =
-      Field.of(
-          "default", CLOCK, ClockSettings::standard, "Defaults for all nodes.");
+      Field.of("default", CLOCK, ClockSettings::standard, "Defaults for all nodes.");
   private static final Field<ClockSettings, Map<String, Clock>> OWN_CLOCKS =
-      Field.of(
-              "byNode",
-              Shapes.byNode(CLOCK),
-              ClockSettings::byNode,
-              "Per-node overrides.")
+      Field.of("byNode", Shapes.byNode(CLOCK), ClockSettings::byNode, "Per-node overrides.")
           .inheriting(values -> Map.of("", values.get(STANDARD_CLOCK)));
   static final ObjectShape<ClockSettings> CLOCKS =
       ObjectShape.of("clocks", ClockSettings.DEFAULT, "Clock offset, drift and NTP settings.")

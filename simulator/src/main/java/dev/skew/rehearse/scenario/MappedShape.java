@@ -28,10 +28,12 @@ record MappedShape<P, T>(ObjectShape<P> map, Function<P, T> make) implements Sha
   }
 
   @Override
-  public String type() { return map.type(); }
+  public String type() {
+    return map.type();
+  }
 
-@Override
-public String description() {
+  @Override
+  public String description() {
     return map.description();
   }
 }

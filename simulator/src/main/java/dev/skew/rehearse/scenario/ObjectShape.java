@@ -141,7 +141,8 @@ final class ObjectShape<T> implements Shape<T> {
       if (values.isMeant(field.key())) {
         values.fail(field.key());
       } else if (field.required()) {
-        values.reject("missing required key " + field.key() + "; expected " + field.shape().description());
+        values.reject(
+            "missing required key " + field.key() + "; expected " + field.shape().description());
       }
       if (!field.required()) {
         values.put(field.key(), requireValue(field.get().apply(base)));
@@ -188,7 +189,7 @@ final class ObjectShape<T> implements Shape<T> {
         (key, others) -> {
           for (String other : others) {
             if (values.nodeOf(key) != null && values.nodeOf(other) == null) {
-              values.reject(key + " requires " + other );
+              values.reject(key + " requires " + other);
             }
           }
         });
@@ -233,10 +234,12 @@ final class ObjectShape<T> implements Shape<T> {
   }
 
   @Override
-  public String type() { return "[%s](#%s)".formatted(name, name); }
+  public String type() {
+    return "[%s](#%s)".formatted(name, name);
+  }
 
-@Override
-public String description() {
+  @Override
+  public String description() {
     return "a map of " + name.replace('-', ' ') + " settings";
   }
 

@@ -62,7 +62,8 @@ final class Place {
 
   /** A name is not known; names the nearest that is. */
   void unknown(Node node, String what, String name, Collection<String> known) {
-    problem(node, "unknown " + what + " \"" + Nodes.shorten(name) + "\"" + Nearest.hint(name, known));
+    problem(
+        node, "unknown " + what + " \"" + Nodes.shorten(name) + "\"" + Nearest.hint(name, known));
   }
 
   /** Checks names once the whole file is read. */

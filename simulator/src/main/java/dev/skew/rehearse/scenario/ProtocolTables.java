@@ -108,9 +108,7 @@ final class ProtocolTables {
 
   static final ObjectShape<ConsensusSettings> CONSENSUS =
       ObjectShape.of(
-              "consensus",
-              ConsensusSettings.DEFAULT,
-              "Raft settings. The defaults match etcd 3.4.")
+              "consensus", ConsensusSettings.DEFAULT, "Raft settings. The defaults match etcd 3.4.")
           .with(RELEASE)
           .with(TICK)
           .with(HEARTBEAT)
@@ -184,7 +182,8 @@ final class ProtocolTables {
           "merge",
           Shapes.choice(Merge.values()),
           Keyspace::merge,
-          "Sibling merge policy, applied every second. Undecidable conflicts are queued for" + " an operator.");
+          "Sibling merge policy, applied every second. Undecidable conflicts are queued for"
+              + " an operator.");
   private static final Field<Keyspace, Integer> MERGE_LIMIT =
       Field.of(
           "mergeLimit",
@@ -223,10 +222,7 @@ final class ProtocolTables {
           "Maximum replica downtime for which hints are stored.");
   private static final Field<Repair, Boolean> READ_REPAIR =
       Field.of(
-          "readRepair",
-          Scalars.BOOLEAN,
-          Repair::readRepair,
-          "Repair stale replicas during reads.");
+          "readRepair", Scalars.BOOLEAN, Repair::readRepair, "Repair stale replicas during reads.");
   private static final Field<Repair, Duration> ANTI_ENTROPY =
       Field.of(
           "antiEntropy",
@@ -282,7 +278,8 @@ final class ProtocolTables {
           Uncertainty::driftPpm,
           "Maximum drift between synchronizations.");
   private static final ObjectShape<Uncertainty> UNCERTAINTY =
-      ObjectShape.of("uncertainty", Uncertainty.DEFAULT, "Clock error bounds assumed by commit-wait.")
+      ObjectShape.of(
+              "uncertainty", Uncertainty.DEFAULT, "Clock error bounds assumed by commit-wait.")
           .with(ERROR)
           .with(DRIFT)
           .make(values -> new Uncertainty(values.get(ERROR), values.get(DRIFT)));
@@ -295,23 +292,11 @@ final class ProtocolTables {
               "Keyspace definitions. The first is the default keyspace.")
           .inheriting(values -> List.of()); // a keyspace has its own defaults
   private static final Field<StoreSettings, Integer> VNODES =
-      Field.of(
-          "vnodes",
-          Scalars.count(1, 1_024),
-          StoreSettings::vnodes,
-          "Ring tokens per node.");
+      Field.of("vnodes", Scalars.count(1, 1_024), StoreSettings::vnodes, "Ring tokens per node.");
   private static final Field<StoreSettings, Duration> WRITE_TIMEOUT =
-      Field.of(
-          "writeTimeout",
-          TIMER,
-          StoreSettings::writeTimeout,
-          "Coordinator write timeout.");
+      Field.of("writeTimeout", TIMER, StoreSettings::writeTimeout, "Coordinator write timeout.");
   private static final Field<StoreSettings, Duration> READ_TIMEOUT =
-      Field.of(
-          "readTimeout",
-          TIMER,
-          StoreSettings::readTimeout,
-          "Coordinator read timeout.");
+      Field.of("readTimeout", TIMER, StoreSettings::readTimeout, "Coordinator read timeout.");
   private static final Field<StoreSettings, Repair> REPAIR_OF =
       Field.of("repair", REPAIR, StoreSettings::repair, "Replica repair and failure detection.");
   private static final Field<StoreSettings, CommitLog> COMMIT_LOG_OF =
@@ -356,7 +341,8 @@ final class ProtocolTables {
   private static void refuseBrokenTicks(Values values, Field<ConsensusSettings, Duration> timer) {
     if (values.get(timer).toNanos() % values.get(TICK).toNanos() != 0) {
       values.reject(
-          timer, "must be a multiple of the tick interval, " + TICK.shape().write(values.get(TICK)));
+          timer,
+          "must be a multiple of the tick interval, " + TICK.shape().write(values.get(TICK)));
     }
   }
 

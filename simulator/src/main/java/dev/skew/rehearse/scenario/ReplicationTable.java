@@ -61,7 +61,8 @@ final class ReplicationTable {
           "takeoverTimeout",
           TIMER,
           ReplicationSettings::takeoverTimeout,
-          "Timeout for each wait in a promotion, after which it rolls back" + " (dba.gtidWaitTimeout).");
+          "Timeout for each wait in a promotion, after which it rolls back"
+              + " (dba.gtidWaitTimeout).");
 
   static final ObjectShape<ReplicationSettings> REPLICATION =
       ObjectShape.of(

@@ -8,13 +8,15 @@ final class RetentionTable {
           "writeDigests",
           Scalars.count(100, RetentionSettings.UNLIMITED),
           RetentionSettings::writeDigests,
-          "Past writes whose values the checkers recognize. Reads of older values are" + " undecided.");
+          "Past writes whose values the checkers recognize. Reads of older values are"
+              + " undecided.");
   private static final Field<RetentionSettings, Integer> ACKNOWLEDGED =
       Field.of(
           "acknowledgedWrites",
           Scalars.count(100, RetentionSettings.UNLIMITED),
           RetentionSettings::acknowledgedWrites,
-          "Acknowledged writes tracked for loss. Above this limit, the loss count is a lower" + " bound.");
+          "Acknowledged writes tracked for loss. Above this limit, the loss count is a lower"
+              + " bound.");
   private static final Field<RetentionSettings, Integer> SAMPLES =
       Field.of(
           "quantileSamples",

@@ -21,13 +21,18 @@ final class Scalars {
   /** A share in [0%, 100%]. */
   static final Shape<Double> SHARE =
       new TextShape<>(
-          "percentage", "a percentage such as 40%",
-          Quantities.SHARE_PATTERN, Quantities::share, Quantities::share, value -> null);
+          "percentage",
+          "a percentage such as 40%",
+          Quantities.SHARE_PATTERN,
+          Quantities::share,
+          Quantities::share,
+          value -> null);
 
   /** A share in [0%, 100%). */
   static final Shape<Double> CORRELATION =
       new TextShape<>(
-          "percentage below 100%", "a percentage below 100%",
+          "percentage below 100%",
+          "a percentage below 100%",
           "^[0-9]{1,2}(\\.[0-9]{1,400})?%$",
           Quantities::share,
           Quantities::share,
@@ -38,7 +43,8 @@ final class Scalars {
   /** A duration in [min, max]. */
   static Shape<Duration> duration(Duration min, Duration max) {
     return new TextShape<>(
-        "duration " + interval(min, max, Quantities::duration), "a duration such as 250ms, from " + range(min, max, Quantities::duration),
+        "duration " + interval(min, max, Quantities::duration),
+        "a duration such as 250ms, from " + range(min, max, Quantities::duration),
         Quantities.DURATION_PATTERN,
         Quantities::duration,
         Quantities::duration,
@@ -48,7 +54,8 @@ final class Scalars {
   /** A duration with a sign, in [-max, max]. */
   static Shape<Duration> signedDuration(Duration max) {
     return new TextShape<>(
-        "duration " + interval(max.negated(), max, Quantities::duration), "a duration such as +250ms or -5m, up to " + Quantities.duration(max),
+        "duration " + interval(max.negated(), max, Quantities::duration),
+        "a duration such as +250ms or -5m, up to " + Quantities.duration(max),
         Quantities.SIGNED_DURATION_PATTERN,
         Quantities::signedDuration,
         Quantities::duration,
@@ -58,7 +65,8 @@ final class Scalars {
   /** A clock's rate in ppm, in [min, max]. */
   static Shape<Double> rate(double min, double max) {
     return new TextShape<>(
-        "drift " + interval(min, max, Quantities::rate), "a drift rate such as 50ppm or +50ms/min, from " + range(min, max, Quantities::rate),
+        "drift " + interval(min, max, Quantities::rate),
+        "a drift rate such as 50ppm or +50ms/min, from " + range(min, max, Quantities::rate),
         Quantities.RATE_PATTERN,
         Quantities::rate,
         Quantities::rate,
@@ -68,7 +76,8 @@ final class Scalars {
   /** How often, per second, above zero and up to max. */
   static Shape<Double> frequency(double max) {
     return new TextShape<>(
-        "rate up to " + Quantities.frequency(max), "a rate such as 200/s, up to " + Quantities.frequency(max),
+        "rate up to " + Quantities.frequency(max),
+        "a rate such as 200/s, up to " + Quantities.frequency(max),
         Quantities.FREQUENCY_PATTERN,
         Quantities::frequency,
         Quantities::frequency,
@@ -81,7 +90,8 @@ final class Scalars {
 
   static Shape<Long> size(long min, long max) {
     return new TextShape<>(
-        "size " + interval(min, max, Quantities::size), "a size such as 64KiB, from " + range(min, max, Quantities::size),
+        "size " + interval(min, max, Quantities::size),
+        "a size such as 64KiB, from " + range(min, max, Quantities::size),
         Quantities.SIZE_PATTERN,
         Quantities::size,
         Quantities::size,
@@ -91,7 +101,8 @@ final class Scalars {
   /** Bits a second, above zero. */
   static Shape<Long> bandwidth() {
     return new TextShape<>(
-        "bit rate", "a bandwidth such as 10Mbit",
+        "bit rate",
+        "a bandwidth such as 10Mbit",
         Quantities.BANDWIDTH_PATTERN,
         Quantities::bandwidth,
         Quantities::bandwidth,
@@ -114,7 +125,8 @@ final class Scalars {
   /** A version such as v2.1.0. */
   static Shape<Version> version() {
     return new TextShape<>(
-        "version", "a version such as v2.1.0",
+        "version",
+        "a version such as v2.1.0",
         Version.PATTERN,
         Version::parse,
         Version::toString,
@@ -124,12 +136,14 @@ final class Scalars {
   /** A name in kebab-case. */
   static Shape<String> name(String what) {
     return new TextShape<>(
-        "name", what + " (lowercase letters, digits and hyphens)",
+        "name",
+        what + " (lowercase letters, digits and hyphens)",
         NAME.pattern(),
         text -> {
           if (!NAME.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                "must be a name such as eu-west-1 (up to 63 lowercase letters," + " digits and hyphens, starting with a letter), got "
+                "must be a name such as eu-west-1 (up to 63 lowercase letters,"
+                    + " digits and hyphens, starting with a letter), got "
                     + Nodes.shorten(text));
           }
           return text;
@@ -142,7 +156,9 @@ final class Scalars {
     return write.apply(min) + " to " + write.apply(max);
   }
 
-private static <V> String interval(V min, V max, Function<V, String> write) { return write.apply(min) + ".." + write.apply(max); }
+  private static <V> String interval(V min, V max, Function<V, String> write) {
+    return write.apply(min) + ".." + write.apply(max);
+  }
 
   private static <V extends Comparable<V>> Function<V, @Nullable String> within(
       V min, V max, Function<V, String> write) {
@@ -155,7 +171,8 @@ private static <V> String interval(V min, V max, Function<V, String> write) { re
 
   /** A quantity that is written as text. */
   private record TextShape<V>(
-      String type, String description,
+      String type,
+      String description,
       String pattern,
       Function<String, V> parse,
       Function<V, String> render,
@@ -214,10 +231,12 @@ private static <V> String interval(V min, V max, Function<V, String> write) { re
     }
 
     @Override
-    public String type() { return "boolean"; }
+    public String type() {
+      return "boolean";
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return "true or false";
     }
 
@@ -257,10 +276,12 @@ public String description() {
     }
 
     @Override
-    public String type() { return "integer " + min + ".." + max; }
+    public String type() {
+      return "integer " + min + ".." + max;
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return "an integer from %d to %d".formatted(min, max);
     }
 
@@ -304,10 +325,12 @@ public String description() {
     }
 
     @Override
-    public String type() { return "number " + interval(min, max, Quantities::number); }
+    public String type() {
+      return "number " + interval(min, max, Quantities::number);
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return "a number from " + Quantities.number(min) + " to " + Quantities.number(max);
     }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-
 import dev.skew.world.fault.FaultGrammar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,12 +62,14 @@ public final class ScenarioSchema {
     StringBuilder text = new StringBuilder();
     List<ObjectShape<?>> shapes = new ArrayList<>();
     collect(ScenarioTable.SCENARIO, shapes);
-    for (int i = 0; i < shapes.size(); i++) { section(shapes.get(i), shapes.subList(0, i), text); }
+    for (int i = 0; i < shapes.size(); i++) {
+      section(shapes.get(i), shapes.subList(0, i), text);
+    }
     measures(text);
     events(text);
     invariants(text);
     text.append("\n## Commands\n\n").append(FaultGrammar.reference());
-    
+
     return text.toString();
   }
 
@@ -84,22 +85,33 @@ public final class ScenarioSchema {
     shape.parts().forEach(part -> collect(part, shapes));
   }
 
-/** A section that has all the keys of an earlier one links to it instead of repeating them. */
-private static void section(ObjectShape<?> shape, List<ObjectShape<?>> earlier, StringBuilder text) {
-text.append("\n### `").append(shape.name()).append("`\n\n").append(shape.doc());
-List<String> rows = new ArrayList<>(rows(shape));
-for (ObjectShape<?> other : earlier) {
-List<String> shared = rows(other);
-if (rows.containsAll(shared)) {
-rows.removeAll(shared);
-text.append(" Also accepts every key of ").append(other.type()).append('.');
-}}
-text.append("\n\n| Key | Type | Default | Description |\n| --- | --- | --- | --- |\n");
-rows.forEach(text::append);
-}
+  /** A section that has all the keys of an earlier one links to it instead of repeating them. */
+  private static void section(
+      ObjectShape<?> shape, List<ObjectShape<?>> earlier, StringBuilder text) {
+    text.append("\n### `").append(shape.name()).append("`\n\n").append(shape.doc());
+    List<String> rows = new ArrayList<>(rows(shape));
+    for (ObjectShape<?> other : earlier) {
+      List<String> shared = rows(other);
+      if (rows.containsAll(shared)) {
+        rows.removeAll(shared);
+        text.append(" Also accepts every key of ").append(other.type()).append('.');
+      }
+    }
+    text.append("\n\n| Key | Type | Default | Description |\n| --- | --- | --- | --- |\n");
+    rows.forEach(text::append);
+  }
 
-private static <T> List<String> rows(ObjectShape<T> shape) {
-return shape.fields().stream().map(field -> "| `%s` | %s | %s | %s |\n".formatted(field.key(), cell(field.shape().type()), fallback(field, shape.template()), cell(field.doc()))).toList();
+  private static <T> List<String> rows(ObjectShape<T> shape) {
+    return shape.fields().stream()
+        .map(
+            field ->
+                "| `%s` | %s | %s | %s |\n"
+                    .formatted(
+                        field.key(),
+                        cell(field.shape().type()),
+                        fallback(field, shape.template()),
+                        cell(field.doc())))
+        .toList();
   }
 
   private static <T, V> String fallback(Field<T, V> field, T template) {
@@ -115,10 +127,13 @@ return shape.fields().stream().map(field -> "| `%s` | %s | %s | %s |\n".formatte
   }
 
   private static void measures(StringBuilder text) {
-    text.append("\n## Measures\n\n| Measure | Unit | Description ([scope](#scope)) |\n| --- | --- | --- |\n");
+    text.append(
+        "\n## Measures\n\n| Measure | Unit | Description ([scope](#scope)) |\n"
+            + "| --- | --- | --- |\n");
     for (Measure measure : Measure.values()) {
       text.append("| `").append(measure.label()).append("` | ");
-      text.append(measure.unit().noun()); text.append(" | ").append(cell(measure.meaning())).append(" |\n");
+      text.append(measure.unit().noun());
+      text.append(" | ").append(cell(measure.meaning())).append(" |\n");
     }
   }
 
@@ -131,7 +146,9 @@ return shape.fields().stream().map(field -> "| `%s` | %s | %s | %s |\n".formatte
   }
 
   private static void invariants(StringBuilder text) {
-    text.append("\n## Invariants\n\n| Invariant | Enforced ([scope](#scope)) | Description |\n| --- | --- | --- |\n");
+    text.append(
+        "\n## Invariants\n\n| Invariant | Enforced ([scope](#scope)) | Description |\n"
+            + "| --- | --- | --- |\n");
     for (Invariant invariant : Invariant.values()) {
       text.append("| `").append(invariant.label()).append("` | ");
       text.append(invariant.isAlwaysJudged() ? "always" : "when expected").append(" | ");

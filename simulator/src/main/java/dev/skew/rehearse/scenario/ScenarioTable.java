@@ -24,7 +24,8 @@ final class ScenarioTable {
   private static final Scenario TEMPLATE = defaults(Model.DEFAULT);
 
   private static final Field<Scenario, String> NAME =
-      Field.required("name", Scalars.name("a name"), Scenario::name, "Scenario name, shown in reports.");
+      Field.required(
+          "name", Scalars.name("a name"), Scenario::name, "Scenario name, shown in reports.");
   private static final Field<Scenario, String> DESCRIPTION =
       Field.of(
           "description", Scalars.text(10_000), Scenario::description, "Description and purpose.");
@@ -50,11 +51,13 @@ final class ScenarioTable {
           Scenario::duration,
           "Run length in virtual time.");
   private static final Field<Scenario, Topology> TOPOLOGY =
-      Field.required(
-          "topology", TopologyTable.TOPOLOGY, Scenario::topology, "Regions and nodes.");
+      Field.required("topology", TopologyTable.TOPOLOGY, Scenario::topology, "Regions and nodes.");
   private static final Field<Scenario, ConsensusSettings> CONSENSUS =
       machinery(
-          "consensus", ProtocolTables.CONSENSUS, Machinery::consensus, "Raft settings of the etcd nodes.");
+          "consensus",
+          ProtocolTables.CONSENSUS,
+          Machinery::consensus,
+          "Raft settings of the etcd nodes.");
   private static final Field<Scenario, StoreSettings> STORE =
       machinery("store", ProtocolTables.STORE, Machinery::store, "Quorum store settings.");
   private static final Field<Scenario, ReplicationSettings> REPLICATION =
@@ -65,7 +68,10 @@ final class ScenarioTable {
           "MySQL replication settings.");
   private static final Field<Scenario, ClockSettings> CLOCKS =
       machinery(
-          "clocks", MachineTables.CLOCKS, Machinery::clocks, "Clock offset, drift and NTP settings.");
+          "clocks",
+          MachineTables.CLOCKS,
+          Machinery::clocks,
+          "Clock offset, drift and NTP settings.");
   private static final Field<Scenario, LinkSettings> LINKS =
       machinery("links", LinkTable.LINKS, Machinery::links, "Network latency, loss and bandwidth.");
   private static final Field<Scenario, NodeSettings> NODES =
@@ -73,11 +79,7 @@ final class ScenarioTable {
   private static final Field<Scenario, CallGraph> SERVICES =
       machinery("services", ServiceTable.GRAPH, Machinery::services, "Service call graph.");
   private static final Field<Scenario, RetentionSettings> RETENTION =
-      machinery(
-          "retention",
-          RetentionTable.RETENTION,
-          Machinery::retention,
-          "History limits.");
+      machinery("retention", RetentionTable.RETENTION, Machinery::retention, "History limits.");
   private static final Field<Scenario, List<Workload>> WORKLOADS =
       Field.of(
           "workloads",
@@ -192,7 +194,8 @@ final class ScenarioTable {
     Set<String> names = new HashSet<>();
     for (Workload workload : values.get(WORKLOADS)) {
       if (!names.add(workload.name())) {
-        values.reject(WORKLOADS, "duplicate workload \"" + workload.name() + "\"; names must be unique");
+        values.reject(
+            WORKLOADS, "duplicate workload \"" + workload.name() + "\"; names must be unique");
       }
     }
   }

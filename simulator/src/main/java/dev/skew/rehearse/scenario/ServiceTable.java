@@ -45,7 +45,9 @@ final class ServiceTable {
           "For codel: maximum wait otherwise, and time until a queue counts as standing.");
   private static final ObjectShape<Shedding> SHEDDING =
       ObjectShape.of(
-              "shedding", Shedding.DEFAULT, "Load shedding: rejecting requests before the queue is full.")
+              "shedding",
+              Shedding.DEFAULT,
+              "Load shedding: rejecting requests before the queue is full.")
           .with(BY)
           .with(LIMIT)
           .with(TARGET)
@@ -58,7 +60,10 @@ final class ServiceTable {
 
   private static final Field<Service, String> NAME =
       Field.required(
-          "name", Scalars.name("a name"), Service::name, "Service name, as used in topology.nodes.");
+          "name",
+          Scalars.name("a name"),
+          Service::name,
+          "Service name, as used in topology.nodes.");
   private static final Field<Service, Integer> CONCURRENCY =
       Field.of(
           "concurrency",
@@ -121,17 +126,14 @@ final class ServiceTable {
   private static final Field<Parts, Service> STANDARD_OF =
       Field.of("default", STANDARD, Parts::standard, "Defaults for all services.");
   private static final Field<Parts, Call> STANDARD_EDGE =
-      Field.of(
-          "defaultEdge",
-          CallTable.STANDARD,
-          Parts::standardEdge,
-          "Defaults for all edges.");
+      Field.of("defaultEdge", CallTable.STANDARD, Parts::standardEdge, "Defaults for all edges.");
   private static final Field<Parts, List<Service>> SERVICES =
       Field.of(
               "graph",
               Shapes.list(SERVICE, 1, MAX_SERVICES),
               Parts::services,
-              "Services; the first receives user requests (default: api-gw, svc-auth, svc-user," + " svc-order, database).")
+              "Services; the first receives user requests (default: api-gw, svc-auth, svc-user,"
+                  + " svc-order, database).")
           .inheriting(values -> List.of(values.get(STANDARD_OF)));
   private static final Field<Parts, List<Call>> EDGES =
       Field.of(
@@ -277,11 +279,13 @@ final class ServiceTable {
           && names.contains(edge.to())) {
         values.reject(
             EDGES,
-            ("invalid edge %s:%s; list %s after %s in graph, because a service" + " can only call later ones")
+            ("invalid edge %s:%s; list %s after %s in graph, because a service"
+                    + " can only call later ones")
                 .formatted(edge.from(), edge.to(), edge.to(), edge.from()));
       }
       if (!seen.add(edge.from() + ":" + edge.to())) {
-        values.reject(EDGES, "duplicate edge \"" + edge.from() + ":" + edge.to() + "\"; remove one");
+        values.reject(
+            EDGES, "duplicate edge \"" + edge.from() + ":" + edge.to() + "\"; remove one");
       }
     }
   }

@@ -24,10 +24,12 @@ interface Shape<T> {
   Map<String, Object> schema(Map<String, Object> definitions);
 
   /** What it is, in a few words for error messages. */
-String description();
+  String description();
 
-/** The short form for the type column of the reference, in Markdown. */
-default String type() { return description(); }
+  /** The short form for the type column of the reference, in Markdown. */
+  default String type() {
+    return description();
+  }
 
   /** The shapes that it is made of, for the reference. */
   default List<Shape<?>> parts() {

@@ -85,13 +85,20 @@ final class Shapes {
     }
 
     @Override
-    public String type() { return values.size() > MANY ? "name" : "`" + String.join("`, `", labels()) + "`"; }
+    public String type() {
+      return values.size() > MANY ? "name" : "`" + String.join("`, `", labels()) + "`";
+    }
 
-@Override
-public String description() {
-      return values.size() > MANY ? "one of the names in the scenario reference" : choices(); }
+    @Override
+    public String description() {
+      return values.size() > MANY ? "one of the names in the scenario reference" : choices();
+    }
 
-private String choices() { return values.size() > 2 ? "one of " + String.join(", ", labels()) : String.join(" or ", labels()); }
+    private String choices() {
+      return values.size() > 2
+          ? "one of " + String.join(", ", labels())
+          : String.join(" or ", labels());
+    }
 
     @Override
     public String write(E value) {
@@ -140,10 +147,12 @@ private String choices() { return values.size() > 2 ? "one of " + String.join(",
     }
 
     @Override
-    public String type() { return "list of " + element.type(); }
+    public String type() {
+      return "list of " + element.type();
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return "a list, each item " + element.description();
     }
 
@@ -199,10 +208,12 @@ public String description() {
     }
 
     @Override
-    public String type() { return "map of node name to " + element.type(); }
+    public String type() {
+      return "map of node name to " + element.type();
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return "a map keyed by node name";
     }
   }
@@ -228,10 +239,12 @@ public String description() {
     }
 
     @Override
-    public String type() { return shape.type(); }
+    public String type() {
+      return shape.type();
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return shape.description();
     }
 

@@ -31,11 +31,14 @@ final class SoftwareTable {
           "adoptWithin",
           Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
           Beacons::adoptWithin,
-          "Maximum random delay before a node restarts on a newer deploy that it learned of" + " by gossip.");
+          "Maximum random delay before a node restarts on a newer deploy that it learned of"
+              + " by gossip.");
 
   private static final ObjectShape<Beacons> BEACON_SETTINGS =
       ObjectShape.of(
-              "beacons", Beacons.OFF, "Gossip of software versions and state hashes (default: off).")
+              "beacons",
+              Beacons.OFF,
+              "Gossip of software versions and state hashes (default: off).")
           .with(INTERVAL)
           .with(FANOUT)
           .with(ADOPT_WITHIN)
@@ -61,7 +64,9 @@ final class SoftwareTable {
 
   private static final ObjectShape<Release> RELEASE =
       ObjectShape.of(
-              "release", Release.plain(new Version(1, 0, 0)), "A software version of the quorum store.")
+              "release",
+              Release.plain(new Version(1, 0, 0)),
+              "A software version of the quorum store.")
           .with(VERSION)
           .with(ROW_HASH)
           .with(ENCODING)
@@ -71,14 +76,19 @@ final class SoftwareTable {
                       values.get(VERSION), values.get(ROW_HASH).hash, values.get(ENCODING)));
 
   static final Field<StoreSettings, Beacons> BEACONS =
-      Field.of("beacons", BEACON_SETTINGS, Software::beacons, "Gossip of software versions and state hashes (default: off).")
+      Field.of(
+              "beacons",
+              BEACON_SETTINGS,
+              Software::beacons,
+              "Gossip of software versions and state hashes (default: off).")
           .in(StoreSettings::software);
   static final Field<StoreSettings, List<Release>> VERSIONS =
       Field.of(
               "versions",
               Shapes.list(RELEASE, 0, 100),
               Software::releases,
-              "Allowed software versions. If empty, any version is allowed and all are" + " compatible.")
+              "Allowed software versions. If empty, any version is allowed and all are"
+                  + " compatible.")
           .in(StoreSettings::software);
 
   /** A hash function as files name it. */
@@ -110,8 +120,7 @@ final class SoftwareTable {
   private static void checkInterval(Values values) {
     boolean isMeant = values.isGiven(FANOUT) || values.isGiven(ADOPT_WITHIN);
     if (isMeant && values.get(INTERVAL).isZero()) {
-      values.reject(
-          INTERVAL, "must be set above 0s to enable beacons, such as 1s");
+      values.reject(INTERVAL, "must be set above 0s to enable beacons, such as 1s");
     }
   }
 

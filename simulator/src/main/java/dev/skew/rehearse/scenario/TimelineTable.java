@@ -83,8 +83,7 @@ final class TimelineTable {
           Parts::nodes,
           "Target nodes, also for host commands such as tc; same as --nodes.");
   private static final Field<Parts, String> FAULT =
-      Field.required(
-          "fault", Scalars.text(4_096), Parts::fault, "Command to run.");
+      Field.required("fault", Scalars.text(4_096), Parts::fault, "Command to run.");
   private static final Field<Parts, String> COMMENT =
       Field.of("comment", Scalars.text(1_000), Parts::comment, "Free-form note.");
 
@@ -177,8 +176,7 @@ final class TimelineTable {
               long times = last.minus(from).toNanos() / every.get().toNanos();
               if (times > MOST_REPEATS) {
                 values.reject(
-                    EVERY,
-                    "repeats %d times; the limit is %d".formatted(times, MOST_REPEATS));
+                    EVERY, "repeats %d times; the limit is %d".formatted(times, MOST_REPEATS));
               }
             });
   }
@@ -254,10 +252,12 @@ final class TimelineTable {
     }
 
     @Override
-    public String type() { return "[node selector](#node-selectors)"; }
+    public String type() {
+      return "[node selector](#node-selectors)";
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return "a node selector such as 20%, 2, etcd-0,etcd-1, leader or 50%/role:store";
     }
 

@@ -45,11 +45,7 @@ final class TopologyTable {
           Group::service,
           "Service these nodes run; required for role service.");
   private static final Field<Group, Integer> COUNT =
-      Field.of(
-          "count",
-          Scalars.count(1, MAX_NODES),
-          Group::count,
-          "Number of nodes.");
+      Field.of("count", Scalars.count(1, MAX_NODES), Group::count, "Number of nodes.");
   private static final Field<Group, List<Region>> GROUP_REGIONS =
       Field.of(
               "regions",
@@ -95,10 +91,7 @@ final class TopologyTable {
 
   private static final Field<Parts, List<String>> REGIONS =
       Field.of(
-          "regions",
-          Shapes.list(Scalars.name("a name"), 1, 100),
-          Parts::regions,
-          "Region names.");
+          "regions", Shapes.list(Scalars.name("a name"), 1, 100), Parts::regions, "Region names.");
   private static final Field<Parts, List<Group>> GROUPS =
       Field.required(
           "nodes",
@@ -131,8 +124,7 @@ final class TopologyTable {
   private static void checkService(Values values) {
     Optional<String> service = values.get(SERVICE);
     if (values.get(ROLE) != Role.SERVICE) {
-      service.ifPresent(
-          name -> values.reject(SERVICE, "is only valid with role service"));
+      service.ifPresent(name -> values.reject(SERVICE, "is only valid with role service"));
       return;
     }
     if (service.isEmpty()) {
@@ -184,8 +176,7 @@ final class TopologyTable {
   private static void refuseTooMany(Values values) {
     int total = total(values.get(GROUPS));
     if (total > MAX_NODES) {
-      values.reject(
-          GROUPS, "has %d nodes in total; the limit is %d".formatted(total, MAX_NODES));
+      values.reject(GROUPS, "has %d nodes in total; the limit is %d".formatted(total, MAX_NODES));
     }
   }
 
@@ -257,10 +248,12 @@ final class TopologyTable {
     }
 
     @Override
-    public String type() { return PARTS.type(); }
+    public String type() {
+      return PARTS.type();
+    }
 
-@Override
-public String description() {
+    @Override
+    public String description() {
       return PARTS.description();
     }
   }

@@ -23,7 +23,8 @@ final class WorkloadTable {
   private static final Duration LONG = Duration.ofDays(31);
 
   private static final Field<Skew.Hotspot, Double> HOT_KEYS =
-      Field.required("keys", Scalars.SHARE, Skew.Hotspot::keyShare, "Percentage of keys that are hot.");
+      Field.required(
+          "keys", Scalars.SHARE, Skew.Hotspot::keyShare, "Percentage of keys that are hot.");
   private static final Field<Skew.Hotspot, Double> HOT_OPERATIONS =
       Field.required(
           "operations",
@@ -31,7 +32,10 @@ final class WorkloadTable {
           Skew.Hotspot::operationShare,
           "Percentage of operations on hot keys.");
   private static final ObjectShape<Skew.Hotspot> HOTSPOT =
-      ObjectShape.of("hotspot", new Skew.Hotspot(0, 0), "A small set of keys that receives most operations.")
+      ObjectShape.of(
+              "hotspot",
+              new Skew.Hotspot(0, 0),
+              "A small set of keys that receives most operations.")
           .with(HOT_KEYS)
           .with(HOT_OPERATIONS)
           .make(values -> new Skew.Hotspot(values.get(HOT_KEYS), values.get(HOT_OPERATIONS)));
@@ -65,11 +69,7 @@ final class WorkloadTable {
           KeyParts::zipf,
           "Zipf exponent of key popularity; YCSB uses 0.99 (default: uniform).");
   private static final Field<KeyParts, Optional<Skew.Hotspot>> HOTSPOT_OF =
-      Field.of(
-          "hotspot",
-          Shapes.optional(HOTSPOT),
-          KeyParts::hotspot,
-          "Hot keys. Excludes zipf.");
+      Field.of("hotspot", Shapes.optional(HOTSPOT), KeyParts::hotspot, "Hot keys. Excludes zipf.");
   private static final ObjectShape<KeyParts> KEYS =
       ObjectShape.of(
               "keys",
@@ -126,7 +126,11 @@ final class WorkloadTable {
           Requests::timeout,
           "Timeout per attempt.");
   private static final Field<Requests, Integer> RETRIES =
-      Field.of("retries", Scalars.count(0, 20), Requests::retries, "Retries after a failure or timeout.");
+      Field.of(
+          "retries",
+          Scalars.count(0, 20),
+          Requests::retries,
+          "Retries after a failure or timeout.");
   private static final Field<Requests, Duration> BACKOFF =
       Field.of(
           "backoff",
@@ -193,7 +197,11 @@ final class WorkloadTable {
   private static final Field<Parts, String> NAME =
       Field.required("name", Scalars.name("a name"), Parts::name, "Unique workload name.");
   private static final Field<Parts, Target> TARGET =
-      Field.required("target", Shapes.choice(Target.values()), Parts::target, "System that receives the load.");
+      Field.required(
+          "target",
+          Shapes.choice(Target.values()),
+          Parts::target,
+          "System that receives the load.");
   private static final Field<Parts, Optional<Region>> REGION =
       Field.of(
           "region",
@@ -227,21 +235,19 @@ final class WorkloadTable {
           "waitForPosition",
           Scalars.BOOLEAN,
           Parts::waitForPosition,
-          "For replicas: delay reads until the replica reaches the session's position" + " (WAIT_FOR_EXECUTED_GTID_SET).");
+          "For replicas: delay reads until the replica reaches the session's position"
+              + " (WAIT_FOR_EXECUTED_GTID_SET).");
   private static final Field<Parts, Route> ROUTE =
       Field.of(
           "route",
           new RouteShape(),
           Parts::route,
-          "Request routing. For replicas it applies to reads only, and leader means the" + " primary.");
+          "Request routing. For replicas it applies to reads only, and leader means the"
+              + " primary.");
   private static final Field<Parts, Requests> REQUESTS_OF =
       Field.of("requests", REQUESTS, Parts::requests, "Client request settings.");
   private static final Field<Parts, Duration> START =
-      Field.of(
-          "start",
-          Scalars.duration(Duration.ZERO, LONG),
-          Parts::start,
-          "Start time.");
+      Field.of("start", Scalars.duration(Duration.ZERO, LONG), Parts::start, "Start time.");
   private static final Field<Parts, Optional<Duration>> STOP =
       Field.of(
           "stop",
@@ -250,7 +256,8 @@ final class WorkloadTable {
           "Stop time (default: end of the run).");
 
   private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("workload", TEMPLATE, "A stream of client operations. Set either open or closed.")
+      ObjectShape.of(
+              "workload", TEMPLATE, "A stream of client operations. Set either open or closed.")
           .with(NAME)
           .with(TARGET)
           .with(REGION)
@@ -285,7 +292,11 @@ final class WorkloadTable {
 
   private static ObjectShape<Mix> mix() {
     ObjectShape.Builder<Mix> builder =
-        ObjectShape.of("mix", NOTHING, "Relative weights of operation types. Parentheses list the targets that support a" + " type.");
+        ObjectShape.of(
+            "mix",
+            NOTHING,
+            "Relative weights of operation types. Parentheses list the targets that support a"
+                + " type.");
     READS.values().forEach(builder::with);
     return builder
         .with(WRITE)
@@ -389,7 +400,8 @@ final class WorkloadTable {
 
   private static void checkKeyCount(Values values) {
     if (values.get(MIX_OF).transaction() > 0 && values.get(KEYS_OF).count() < 2) {
-      values.reject(KEYS_OF, "requires a count of at least 2, because a transaction writes two keys");
+      values.reject(
+          KEYS_OF, "requires a count of at least 2, because a transaction writes two keys");
     }
   }
 
@@ -432,7 +444,8 @@ final class WorkloadTable {
               Topology.Role asked = values.get(TARGET).role();
               if (names.certain() && names.count(asked) == 0) {
                 values.reject(
-                    TARGET, "requires nodes of role " + asked.label() + "; add them to topology.nodes");
+                    TARGET,
+                    "requires nodes of role " + asked.label() + "; add them to topology.nodes");
               }
               if (names.certain() && names.count(Topology.Role.CLIENT) == 0) {
                 values.reject("requires nodes of role client; add them to topology.nodes");

@@ -34,7 +34,8 @@ class ExpectationMistakesTest {
                   - { event: fault-refused, where: { reson: x }, comparator: equal, value: 0 }
                 """))
         .containsExactly(
-            "test.yaml:6:14: expect[0].event: unknown event \"fault-refusd\"; did you mean fault-refused?",
+            "test.yaml:6:14: expect[0].event: unknown event \"fault-refusd\"; did you mean"
+                + " fault-refused?",
             "test.yaml:7:36: expect[1].where.reson: unknown field \"reson\"; did you mean reason?");
   }
 
@@ -64,8 +65,10 @@ class ExpectationMistakesTest {
                     """))
         .containsExactly(
             "test.yaml:10:52: expect[0].value: must be a count such as 3, got 5m",
-            "test.yaml:11:36: expect[1].workload: cannot be used with alert or metric, which cover the whole cluster",
-            "test.yaml:12:5: expect[2]: requires exactly one of measure, event, alert, metric, invariant, got event and alert");
+            "test.yaml:11:36: expect[1].workload: cannot be used with alert or metric, which cover"
+                + " the whole cluster",
+            "test.yaml:12:5: expect[2]: requires exactly one of measure, event, alert, metric,"
+                + " invariant, got event and alert");
   }
 
   @Test
@@ -83,10 +86,12 @@ class ExpectationMistakesTest {
                         value: 5
                     """))
         .containsExactly(
-            "test.yaml:10:15: expect[0].metric: must return an instant vector or a scalar, got a range vector",
+            "test.yaml:10:15: expect[0].metric: must return an instant vector or a scalar, got a"
+                + " range vector",
             "test.yaml:11:45: expect[1].value: must be a factor such as 1.5, got 5d",
             "test.yaml:12:5: expect[2]: metric requires value",
             "test.yaml:12:5: expect[2]: comparator requires value",
-            "test.yaml:13:22: expect[3].metric: invalid PromQL: expected type range vector in call to function \"rate\", got instant vector");
+            "test.yaml:13:22: expect[3].metric: invalid PromQL: expected type range vector in call"
+                + " to function \"rate\", got instant vector");
   }
 }

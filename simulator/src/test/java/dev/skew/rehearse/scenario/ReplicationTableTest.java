@@ -53,8 +53,10 @@ class ReplicationTableTest {
             """);
 
     assertThat(problems).hasSize(2);
-    assertThat(problems.get(0)).contains("target replicas does not support quorum reads; supported read types: one");
-    assertThat(problems.get(1)).contains("target replicas does not support compareAndSet or transaction");
+    assertThat(problems.get(0))
+        .contains("target replicas does not support quorum reads; supported read types: one");
+    assertThat(problems.get(1))
+        .contains("target replicas does not support compareAndSet or transaction");
   }
 
   @Test
@@ -70,7 +72,8 @@ class ReplicationTableTest {
                 waitForPosition: true
             """);
 
-    assertThat(problems).anyMatch(each -> each.contains("waitForPosition: is only valid with target replicas"));
+    assertThat(problems)
+        .anyMatch(each -> each.contains("waitForPosition: is only valid with target replicas"));
     assertThat(problems).anyMatch(each -> each.contains("requires nodes of role store"));
   }
 

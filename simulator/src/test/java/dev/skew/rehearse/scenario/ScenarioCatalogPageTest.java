@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The table of scenarios is made of the files themselves; run with {@code -Dupdate=true} to write
@@ -24,6 +25,7 @@ class ScenarioCatalogPageTest {
   }
 
   @Test
+  @ResourceLock("scenarios/README.md")
   void theTableOfScenariosIsThatOfTheFiles() throws IOException, ScenarioException {
     Path file = ScenarioSchemaTest.FOLDER.resolve("README.md");
     String page = Files.readString(file);

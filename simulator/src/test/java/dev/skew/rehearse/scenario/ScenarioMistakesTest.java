@@ -102,7 +102,8 @@ class ScenarioMistakesTest {
                     - { version: v2.1.0 }
                 """))
         .containsExactly(
-            "test.yaml:7:12: store.beacons: interval must be set above 0s to enable beacons, such as 1s",
+            "test.yaml:7:12: store.beacons: interval must be set above 0s to enable beacons, such"
+                + " as 1s",
             "test.yaml:9:5: store.versions: duplicate version \"v2.1.0\"; remove one");
   }
 
@@ -123,9 +124,12 @@ class ScenarioMistakesTest {
                   - { at: 2s, fault: chaos deploy --version mixed --ratio 1:99 }
                 """))
         .containsExactly(
-            "test.yaml:5:41: topology.nodes[0].version: must be one of store.versions (v2.1.0, v2.2.0), got v2.0.0",
-            "test.yaml:9:22: timeline[0].fault: unknown release \"v9.0.0\"; expected one of v2.1.0, v2.2.0",
-            "test.yaml:10:22: timeline[1].fault: ratio 1:99 leaves none of the 3 store nodes on the old version; use 1:2 to keep one");
+            "test.yaml:5:41: topology.nodes[0].version: must be one of store.versions (v2.1.0,"
+                + " v2.2.0), got v2.0.0",
+            "test.yaml:9:22: timeline[0].fault: unknown release \"v9.0.0\"; expected one of"
+                + " v2.1.0, v2.2.0",
+            "test.yaml:10:22: timeline[1].fault: ratio 1:99 leaves none of the 3 store nodes on"
+                + " the old version; use 1:2 to keep one");
   }
 
   @Test
@@ -160,17 +164,23 @@ class ScenarioMistakesTest {
 
     assertThat(problems)
         .containsExactly(
-            "test.yaml:1:7: name: must be a name such as eu-west-1 (up to 63 lowercase letters, digits and hyphens, starting with a letter), got Test One",
+            "test.yaml:1:7: name: must be a name such as eu-west-1 (up to 63 lowercase letters,"
+                + " digits and hyphens, starting with a letter), got Test One",
             "test.yaml:2:11: duration: must not be negative, got -5m",
-            "test.yaml:3:8: start: must be a UTC timestamp in 1970 or later, such as 2026-11-01T09:00:00Z, got yesterday",
+            "test.yaml:3:8: start: must be a UTC timestamp in 1970 or later, such as"
+                + " 2026-11-01T09:00:00Z, got yesterday",
             "test.yaml:5:12: topology.regions: duplicate region \"west\"; remove one",
-            "test.yaml:7:15: topology.nodes[0].role: must be one of etcd, store, mysql, service, client, got etcdd; did you mean etcd?",
+            "test.yaml:7:15: topology.nodes[0].role: must be one of etcd, store, mysql, service,"
+                + " client, got etcdd; did you mean etcd?",
             "test.yaml:8:29: topology.nodes[1].count: must be between 1 and 2000, got 0",
-            "test.yaml:9:43: topology.nodes[2].regions[0]: unknown region \"wset\"; did you mean west?",
+            "test.yaml:9:43: topology.nodes[2].regions[0]: unknown region \"wset\"; did you mean"
+                + " west?",
             "test.yaml:11:3: consensus.electoin: unknown key; did you mean election?",
-            "test.yaml:12:9: consensus.tick: must be a duration such as 250ms, 10s, 5m, 2h or 1d, got 100; add a unit: ms, s, m, h or d",
+            "test.yaml:12:9: consensus.tick: must be a duration such as 250ms, 10s, 5m, 2h or 1d,"
+                + " got 100; add a unit: ms, s, m, h or d",
             "test.yaml:13:12: consensus.preVote: must be true or false, got on",
-            "test.yaml:16:30: store.keyspaces[0].versioning: must be one of vector-clock, last-write-wins, hlc, crdt, db-timestamp, got vector",
+            "test.yaml:16:30: store.keyspaces[0].versioning: must be one of vector-clock,"
+                + " last-write-wins, hlc, crdt, db-timestamp, got vector",
             "test.yaml:16:64: store.keyspaces[0].writeQuorum: must be at most the number of"
                 + " replicas, 3, got 4",
             "test.yaml:19:11: links.default.loss: must be in [0%, 100%], got 120%",
@@ -179,8 +189,10 @@ class ScenarioMistakesTest {
             "test.yaml:21:1: links: duplicate key; remove one",
             "test.yaml:24:5: workloads[0]: requires exactly one of open, closed",
             "test.yaml:26:19: workloads[0].mix.write: must be a number from 0 to 1000000, got many",
-            "test.yaml:28:37: timeline[0].fault: unknown command \"chaos network partitoin\"; did you mean partition?",
-            "test.yaml:29:32: timeline[1].fault: chaos network heal is a one-time action and does not take a duration",
+            "test.yaml:28:37: timeline[0].fault: unknown command \"chaos network partitoin\"; did"
+                + " you mean partition?",
+            "test.yaml:29:32: timeline[1].fault: chaos network heal is a one-time action and does"
+                + " not take a duration",
             "test.yaml:31:16: expect[0].measure: must be a known name, got"
                 + " recovery-tiem; did you mean recovery-time?",
             "test.yaml:32:22: expect[1].metric: invalid PromQL: unclosed left parenthesis");
@@ -228,8 +240,10 @@ class ScenarioMistakesTest {
                     """))
         .containsExactly(
             "test.yaml:9:21: clocks.byNode.etcd-7: unknown node \"etcd-7\"; did you mean etcd-0?",
-            "test.yaml:11:38: links.betweenNodes[0].to: unknown node \"stoer-1\"; did you mean store-1?",
-            "test.yaml:12:38: links.betweenRegions[0].to: unknown region \"esat\"; did you mean east?",
+            "test.yaml:11:38: links.betweenNodes[0].to: unknown node \"stoer-1\"; did you mean"
+                + " store-1?",
+            "test.yaml:12:38: links.betweenRegions[0].to: unknown region \"esat\"; did you mean"
+                + " east?",
             "test.yaml:16:13: workloads[0].region: unknown region \"wets\"; did you mean west?",
             "test.yaml:18:11: workloads[0].keys: unknown keyspace \"cart\"; expected one of kv",
             "test.yaml:20:12: workloads[0].route: unknown node \"store-9\"; did you mean store-0?",
@@ -249,7 +263,8 @@ class ScenarioMistakesTest {
                         fault: chaos network delay --latncy 500ms --jitter -5ms --nodes 140%
                     """))
         .containsExactly(
-            "test.yaml:11:32: timeline[0].fault: chaos network delay does not accept --latncy; did you mean --latency?",
+            "test.yaml:11:32: timeline[0].fault: chaos network delay does not accept --latncy; did"
+                + " you mean --latency?",
             "test.yaml:11:56: timeline[0].fault: --jitter must not be negative, got -5ms",
             "test.yaml:11:69: timeline[0].fault: --nodes must be in [0%, 100%], got 140%");
   }
@@ -269,12 +284,14 @@ class ScenarioMistakesTest {
                         - { name: d }
                     """))
         .containsExactly(
-            "test.yaml:10:14: store.byzantine: with masking: 1, keyspace a requires at least 3 replicas (2f + 1; 5 for full masking), got 2",
-            "test.yaml:10:14: store.byzantine: with masking: 1, keyspace b requires a writeQuorum of at least 2 (f + 1), got 1",
-            "test.yaml:10:14: store.byzantine: with masking: 1, keyspace c requires sloppyQuorum: false; fallback nodes cannot confirm a value");
+            "test.yaml:10:14: store.byzantine: with masking: 1, keyspace a requires at least 3"
+                + " replicas (2f + 1; 5 for full masking), got 2",
+            "test.yaml:10:14: store.byzantine: with masking: 1, keyspace b requires a writeQuorum"
+                + " of at least 2 (f + 1), got 1",
+            "test.yaml:10:14: store.byzantine: with masking: 1, keyspace c requires sloppyQuorum:"
+                + " false; fallback nodes cannot confirm a value");
     assertThat(problems(HEAD + "store: { byzantine: { detect: false, masking: 1 } }\n"))
-        .containsExactly(
-            "test.yaml:9:47: store.byzantine.masking: requires detect: true");
+        .containsExactly("test.yaml:9:47: store.byzantine.masking: requires detect: true");
   }
 
   @Test
@@ -309,20 +326,28 @@ class ScenarioMistakesTest {
                     """))
         .containsExactly(
             "test.yaml:10:14: consensus.heartbeat: must be a multiple of the tick interval, 100ms",
-            "test.yaml:11:13: consensus.election: must be longer than the heartbeat of 250ms; etcd requires at least five times the heartbeat",
-            "test.yaml:12:16: consensus.checkQuorum: must be true when unsafe.leaseReads is enabled",
+            "test.yaml:11:13: consensus.election: must be longer than the heartbeat of 250ms; etcd"
+                + " requires at least five times the heartbeat",
+            "test.yaml:12:16: consensus.checkQuorum: must be true when unsafe.leaseReads is"
+                + " enabled",
             "test.yaml:15:54: store.keyspaces[0].replicas: must be at most the number of store"
                 + " nodes, 3, got 4",
-            "test.yaml:15:69: store.keyspaces[0].commitWait: requires versioning last-write-wins, hlc or db-timestamp, got crdt",
-            "test.yaml:16:38: clocks.default.ntp.minPoll: must be a power of two in seconds, such as 64s or 1024s, got 1m",
-            "test.yaml:21:10: workloads[0].mix: target store does not support linearizable reads; supported read types: quorum, one, all",
-            "test.yaml:21:10: workloads[0].mix: target store does not support compareAndSet or transaction",
+            "test.yaml:15:69: store.keyspaces[0].commitWait: requires versioning last-write-wins,"
+                + " hlc or db-timestamp, got crdt",
+            "test.yaml:16:38: clocks.default.ntp.minPoll: must be a power of two in seconds, such"
+                + " as 64s or 1024s, got 1m",
+            "test.yaml:21:10: workloads[0].mix: target store does not support linearizable reads;"
+                + " supported read types: quorum, one, all",
+            "test.yaml:21:10: workloads[0].mix: target store does not support compareAndSet or"
+                + " transaction",
             "test.yaml:22:12: workloads[0].route: cannot be leader: target store has no leader",
             "test.yaml:24:11: workloads[0].stop: must be later than start",
             "test.yaml:26:11: timeline[0].at: must be before the end of the run, 1m, got 2m",
             "test.yaml:27:33: timeline[1].until: must not be earlier than \"at\"",
-            "test.yaml:28:22: timeline[2].fault: 3 of 5 etcd nodes is not a minority; select at most 2",
-            "test.yaml:29:22: timeline[3].fault: tc is a host command; select its hosts with the \"nodes\" field, such as nodes: 20%",
+            "test.yaml:28:22: timeline[2].fault: 3 of 5 etcd nodes is not a minority; select at"
+                + " most 2",
+            "test.yaml:29:22: timeline[3].fault: tc is a host command; select its hosts with the"
+                + " \"nodes\" field, such as nodes: 20%",
             "test.yaml:31:51: expect[0].value: must be a count such as 3, got 5m",
             "test.yaml:31:72: expect[0].end: must not be after the end of the run, 1m");
   }
@@ -347,7 +372,8 @@ class ScenarioMistakesTest {
         .containsExactly(
             "test.yaml:4:10: topology.nodes: has 3000 nodes in total; the limit is 2000");
     assertThat(problems(HEAD + "timeline: [{ at: 0s, every: 500us, fault: chaos clear }]"))
-        .containsExactly("test.yaml:9:29: timeline[0].every: must be between 1ms and 31d, got 500us");
+        .containsExactly(
+            "test.yaml:9:29: timeline[0].every: must be between 1ms and 31d, got 500us");
     assertThat(
             problems(
                 HEAD.replace("1m", "1h")
@@ -362,7 +388,8 @@ class ScenarioMistakesTest {
 
     assertThat(problems(HEAD + timeline))
         .containsExactly(
-            "test.yaml:9:61: timeline[0]: a comma ends a value inside braces; quote the value that continues with etcd-1");
+            "test.yaml:9:61: timeline[0]: a comma ends a value inside braces; quote the value that"
+                + " continues with etcd-1");
   }
 
   @Test
@@ -371,8 +398,10 @@ class ScenarioMistakesTest {
         .containsExactly("test.yaml:1:1: naem: unknown key; did you mean name?");
     assertThat(problems("name: a\ntopology: { nodes: [{ count: 3 }] }"))
         .containsExactly(
-            "test.yaml:1:1: missing required key duration; expected a duration such as 250ms, from 1ms to 31d",
-            "test.yaml:2:21: topology.nodes[0]: missing required key role; expected one of etcd, store, mysql, service, client");
+            "test.yaml:1:1: missing required key duration; expected a duration such as 250ms, from"
+                + " 1ms to 31d",
+            "test.yaml:2:21: topology.nodes[0]: missing required key role; expected one of etcd,"
+                + " store, mysql, service, client");
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ class ScenarioSchemaTest {
   }
 
   @Test
+  @ResourceLock("scenarios/README.md")
   void theReferenceOfKeysIsThatOfTheTables() throws IOException {
     Path file = FOLDER.resolve("README.md");
     String page = Files.readString(file);

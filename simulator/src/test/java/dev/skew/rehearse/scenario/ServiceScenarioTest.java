@@ -97,9 +97,11 @@ class ServiceScenarioTest {
                     """))
         .containsExactly(
             "test.yaml:13:5: services.edges: unknown service \"bd\"; did you mean db?",
-            "test.yaml:13:5: services.edges: invalid edge db:web; list web after db in graph, because a service can only call later ones",
+            "test.yaml:13:5: services.edges: invalid edge db:web; list web after db in graph,"
+                + " because a service can only call later ones",
             "test.yaml:14:52: services.edges[1].retry.cap: must not be shorter than base, 2s",
-            "test.yaml:16:60: workloads[0].mix: target services does not support quorum reads; supported read types: read");
+            "test.yaml:16:60: workloads[0].mix: target services does not support quorum reads;"
+                + " supported read types: read");
   }
 
   @Test
@@ -138,7 +140,8 @@ class ServiceScenarioTest {
                 """))
         .containsExactly(
             "test.yaml:5:31: topology.nodes[0].service: is only valid with role service",
-            "test.yaml:6:7: topology.nodes[1]: role service requires the key service, which names the service to run",
+            "test.yaml:6:7: topology.nodes[1]: role service requires the key service, which names"
+                + " the service to run",
             "test.yaml:7:33: topology.nodes[2].service: must not be the name of a role, got etcd");
   }
 
@@ -154,6 +157,7 @@ class ServiceScenarioTest {
                   - { at: 1s, fault: chaos service admit --share 10% }
                 """))
         .containsExactly(
-            "test.yaml:5:22: timeline[0].fault: no services: the topology has no nodes of role service");
+            "test.yaml:5:22: timeline[0].fault: no services: the topology has no nodes of role"
+                + " service");
   }
 }
