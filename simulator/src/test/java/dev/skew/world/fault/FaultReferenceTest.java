@@ -57,6 +57,19 @@ class FaultReferenceTest {
       | `FRACTION` | `10%`, `0.1` |
       | `BANDWIDTH` | `512kbit`, `10Mbit`, `1Gbit` |
 
+      ## Behavior and limits
+
+      - A command that selects no node is refused.
+      - An operator command runs after the simulation's own events at the same virtual time. Its
+        random node selection depends on the seed and on the command's time and text.
+      - A deploy or rollback replaces one in progress on the same nodes.
+      - A switchover (`chaos replication promote`) is refused while any replica is down,
+        partitioned or not replicating. With `--force`, the candidate's SQL thread must be running.
+      - `chaos replication add-replica` discards errant transactions only with `--recovery clone`.
+      - A replica whose source has purged the binary logs it needs stops with error 13114, which
+        wraps source error 1236.
+      - `chaos node disk` also applies to stateful services. On a full disk, MySQL commits wait.
+
       The remaining sections show the `--help` output of each command.
       """;
 
