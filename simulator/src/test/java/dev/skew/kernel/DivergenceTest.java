@@ -70,7 +70,7 @@ class DivergenceTest {
     assertThat(divergence.index()).isEqualTo(5);
     assertThat(divergence.first()).isNotNull();
     assertThat(divergence.second()).isNull();
-    assertThat(divergence.report()).contains("second: (had ended)");
+    assertThat(divergence.report()).contains("second: (end of trace)");
   }
 
   @Test

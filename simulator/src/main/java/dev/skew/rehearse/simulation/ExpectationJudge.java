@@ -211,8 +211,8 @@ final class ExpectationJudge {
         : "%s; %s %s outside this expectation"
             .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
   }
-  /** A target with its workloads, as {@code etcd (workload config)}. */
 
+  /** A target with its workloads, as {@code etcd (workload config)}. */
   private String place(Workload.Target other) {
     String system =
         switch (other) {

@@ -35,8 +35,8 @@ final class Verdicts {
   long violations(Invariant invariant, Workload.Target target) {
     return reports(invariant.label(), target).stream().mapToLong(CheckReport::violationCount).sum();
   }
-  /** A measure of the checkers of a name, added up; 0 where none takes it. */
 
+  /** A measure of the checkers of a name, added up; 0 where none takes it. */
   double measure(String checker, String name) {
     double sum = 0;
     for (CheckReport report : reports(checker)) {

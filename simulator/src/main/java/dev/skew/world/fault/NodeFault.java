@@ -161,8 +161,8 @@ public sealed interface NodeFault extends Fault {
       }
       if (what.contains(Untruth.VOTE) && what.size() > 1) {
         throw new IllegalArgumentException(
-            "votes applies to consensus members and the other behaviors to store"
-                + " nodes; use two commands");
+            "--what vote applies to consensus members and the other behaviors to"
+                + " store nodes; use two commands");
       }
     }
 

@@ -34,7 +34,7 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
     public Share {
       if (!(ratio > 0 && ratio <= 1)) {
         throw new IllegalArgumentException(
-            "a percentage of nodes must be in (0%, 100%], got " + Quantities.share(ratio));
+            "percentage must be in (0%, 100%], got " + Quantities.share(ratio));
       }
     }
   }
@@ -44,7 +44,7 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
 
     public Count {
       if (number < 1) {
-        throw new IllegalArgumentException("a node count must be at least 1, got " + number);
+        throw new IllegalArgumentException("count must be at least 1, got " + number);
       }
     }
   }

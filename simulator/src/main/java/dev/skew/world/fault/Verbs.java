@@ -107,7 +107,7 @@ final class Verbs {
       Flag.nodes(
           "nodes",
           NodeSelector.of(new Count(1)),
-          "target store nodes, or consensus members with --what votes");
+          "target store nodes, or consensus members with --what vote");
 
   private static final Flag<Double> LIE_PROBABILITY =
       Flag.probability(

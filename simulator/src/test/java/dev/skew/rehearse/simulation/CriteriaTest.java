@@ -190,7 +190,7 @@ class CriteriaTest {
     assertThat(audit.judgement()).isEqualTo(Judgement.MET);
     assertThat(audit.figures()).containsEntry("faults", 2L).containsEntry("ended", 1L);
     assertThat(report.timeline())
-        .anyMatch(line -> line.text().startsWith("over: chaos node crash"));
+        .anyMatch(line -> line.text().startsWith("ended: chaos node crash"));
   }
 
   @Test
@@ -223,7 +223,7 @@ class CriteriaTest {
     Report mended = run(DATABASE, List.of(cut, promotion, copy));
 
     assertThat(left.measures()).doesNotContainKey("recovery-time");
-    assertThat(mended.criteria().get(3).detail()).endsWith("but with an operator's help");
+    assertThat(mended.criteria().get(3).detail()).endsWith("but only after an operator action");
   }
 
   @Test
@@ -245,7 +245,7 @@ class CriteriaTest {
     Report early = run(QUIET, List.of(crash, new TimedCommand(12 * SimTime.SECOND, wait)));
     Report late = run(QUIET, List.of(crash, new TimedCommand(22 * SimTime.SECOND, wait)));
 
-    assertThat(early.criteria().get(3).detail()).endsWith("but with an operator's help");
+    assertThat(early.criteria().get(3).detail()).endsWith("but only after an operator action");
     assertThat(late.criteria().get(3).judgement()).isEqualTo(Judgement.MET);
   }
 

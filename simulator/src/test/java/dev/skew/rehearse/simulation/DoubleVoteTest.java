@@ -21,12 +21,14 @@ class DoubleVoteTest {
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
     assertThat(texts(report))
-        .anyMatch(text -> text.matches("etcd-1 votes for etcd-. in term \\d+, after .*"))
-        .anyMatch(text -> text.matches("etcd-. accuses etcd-1 of two votes in term \\d+, .*"))
+        .anyMatch(
+            text ->
+                text.matches("etcd-1 voted for etcd-. in term \\d+ after already voting for .*"))
+        .anyMatch(text -> text.matches("etcd-. accused etcd-1 of voting twice in term \\d+, .*"))
         .contains(
-            "etcd-1 is no member any more, by decision of the group",
+            "etcd-1 removed from the cluster for voting twice",
             "etcd-1 panicked: the member has been permanently removed from the cluster")
-        .noneMatch(text -> text.matches("etcd-. accuses etcd-[023] .*"));
+        .noneMatch(text -> text.matches("etcd-. accused etcd-[023] .*"));
     assertThat(measured(report, "leaders-at-once")).isEqualTo(1);
   }
 
@@ -35,9 +37,9 @@ class DoubleVoteTest {
     Report report = run(4, "preVote: false");
 
     assertThat(texts(report))
-        .anyMatch(text -> text.startsWith("etcd-1 votes for"))
-        .noneMatch(text -> text.contains("accuses"))
-        .noneMatch(text -> text.contains("no member any more"));
+        .anyMatch(text -> text.startsWith("etcd-1 voted for"))
+        .noneMatch(text -> text.contains("accused"))
+        .noneMatch(text -> text.contains("removed from the cluster for voting twice"));
   }
 
   /** With an odd number of members the liar's vote can be the one that two majorities share. */
@@ -51,7 +53,7 @@ class DoubleVoteTest {
             report -> {
               assertThat(report.verdict()).isEqualTo(Report.Verdict.FAILED);
               assertThat(texts(report))
-                  .anyMatch(text -> text.startsWith("one-leader-per-term broken:"));
+                  .anyMatch(text -> text.startsWith("one-leader-per-term violated:"));
             });
   }
 

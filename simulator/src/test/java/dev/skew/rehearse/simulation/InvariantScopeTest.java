@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The evidence of an invariant that is checked for one workload states its scope. */
 class InvariantScopeTest {
 
-  /** Serializable reads from etcd followers are stale; quorum reads from the store are not. */
+  /** Sessions move to a partitioned etcd member and read stale data; the store is healthy. */
   private static final Report REPORT =
       Plays.play(
           """
@@ -31,7 +31,8 @@ class InvariantScopeTest {
               keys: { count: 20 }
               mix: { quorum: 50, write: 50 }
           timeline:
-            - { at: 3s, for: 3s, fault: chaos network partition --nodes follower }
+            - { at: 2s, fault: chaos network partition --nodes etcd-2 }
+            - { at: 6s, fault: "chaos node cordon --nodes etcd-0,etcd-1" }
           expect:
             - { invariant: read-your-writes, workload: carts }
             - { invariant: phantom-writes, workload: carts }

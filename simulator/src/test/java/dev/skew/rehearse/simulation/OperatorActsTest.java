@@ -78,7 +78,7 @@ class OperatorActsTest {
         .contains(
             "refused: chaos raft move-leader --to etcd-1: no leader endpoint given at [etcd-0"
                 + " etcd-1 etcd-2]",
-            "refused: chaos raft step-down: no member believes that it leads");
+            "refused: chaos raft step-down: no member reports itself as leader");
   }
 
   @Test
@@ -102,7 +102,7 @@ class OperatorActsTest {
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
     assertThat(texts(report)).filteredOn(text -> text.endsWith(" is down")).hasSize(1);
-    assertThat(texts(report)).filteredOn(text -> text.endsWith(" runs")).hasSize(1);
+    assertThat(texts(report)).filteredOn(text -> text.endsWith(" is up")).hasSize(1);
     assertThat(measured(report, "leader-changes")).isEqualTo(1);
     assertThat(measured(report, "longest-write-gap")).isLessThan(0.8);
     assertThat(measured(report, "acknowledged-writes-lost")).isZero();
@@ -117,7 +117,8 @@ class OperatorActsTest {
 
     assertThat(texts(report))
         .contains(
-            "refused: chaos raft step-down --nodes etcd-2: etcd-2 does not believe that it leads");
+            "refused: chaos raft step-down --nodes etcd-2: etcd-2 does not report itself"
+                + " as leader");
   }
 
   /** Its supervisor would have started it again. */
@@ -130,7 +131,7 @@ class OperatorActsTest {
             entry(14, "chaos node crash --nodes etcd-1 --duration 10s"));
 
     List<TimelineEntry> runs =
-        report.timeline().stream().filter(entry -> entry.text().equals("etcd-1 runs")).toList();
+        report.timeline().stream().filter(entry -> entry.text().equals("etcd-1 is up")).toList();
     assertThat(runs).hasSize(1);
     assertThat(runs.get(0).atNanos()).isGreaterThan(24_000_000_000L);
   }
@@ -147,14 +148,14 @@ class OperatorActsTest {
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
     assertThat(texts(report))
         .contains(
-            "store-1 is in quarantine, by decision 1 of the majority",
-            "chaos node quarantine --node store-1: store-1 is in quarantine",
-            "chaos node quarantine --force --node store-2: Error: too few members would be left: 1"
-                + " of 3, and a decision needs 2; force casts no votes: end another quarantine"
-                + " first, or cut the node off by a firewall",
-            "store-1 is out of quarantine, by decision 2 of the majority",
-            "chaos node quarantine --lift --node store-1: store-1 is out of quarantine",
-            "chaos node quarantine --lift --node store-2: Error: store-2 is not in quarantine");
+            "store-1 quarantined by majority vote (epoch 1)",
+            "chaos node quarantine --node store-1: store-1 quarantined",
+            "chaos node quarantine --force --node store-2: Error: too few members would"
+                + " remain: 1 of 3, quorum is 2; --force cannot override this: lift another"
+                + " quarantine first, or isolate the node with a firewall rule",
+            "store-1 released from quarantine by majority vote (epoch 2)",
+            "chaos node quarantine --lift --node store-1: store-1 released from quarantine",
+            "chaos node quarantine --lift --node store-2: Error: store-2 is not quarantined");
     assertThat(measured(report, "acknowledged-writes-lost")).isZero();
   }
 
@@ -164,7 +165,7 @@ class OperatorActsTest {
 
     Report report = play(world + entry(5, "chaos node quarantine --node store-1"));
 
-    assertThat(texts(report)).contains("store-1 is in quarantine, by decision 1 of the majority");
+    assertThat(texts(report)).contains("store-1 quarantined by majority vote (epoch 1)");
     // What store-1 was coordinating when the others stopped listening times out within 2 s.
     assertThat(measured(report, "degraded-time")).isLessThanOrEqualTo(3);
   }
@@ -180,7 +181,7 @@ class OperatorActsTest {
                         STORES
                             + "timeline:\n"
                             + entry(5, "chaos node quarantine --node client-0"))))
-        .hasMessageContaining("client-0 is a client, only stores can be in quarantine");
+        .hasMessageContaining("client-0 has role client; only store nodes can be quarantined");
   }
 
   private static Report run(String... timeline) {

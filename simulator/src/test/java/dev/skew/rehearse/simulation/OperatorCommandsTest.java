@@ -49,8 +49,8 @@ class OperatorCommandsTest {
 
     assertThat(texts(report))
         .contains(
-            "refused: chaos workload --name confg --factor 0: there is no workload confg; did you"
-                + " mean config?");
+            "refused: chaos workload --name confg --factor 0: unknown workload \"confg\";"
+                + " did you mean config?");
   }
 
   /** The crash comes while the process is being loaded, a moment after its restart. */
@@ -63,7 +63,7 @@ class OperatorCommandsTest {
 
     List<TimelineEntry> runs =
         report.timeline().stream()
-            .filter(entry -> entry.atNanos() > 10 * SECOND && entry.text().equals("etcd-1 runs"))
+            .filter(entry -> entry.atNanos() > 10 * SECOND && entry.text().equals("etcd-1 is up"))
             .toList();
     assertThat(runs).hasSize(1);
     assertThat(runs.get(0).atNanos()).isGreaterThan(21 * SECOND);

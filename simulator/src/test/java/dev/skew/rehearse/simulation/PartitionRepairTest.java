@@ -61,7 +61,7 @@ class PartitionRepairTest {
     Report report = run(FORCE, entry(12, "chaos node restart --nodes etcd-3"));
 
     assertThat(texts(report))
-        .containsSubsequence("etcd-3 is down", "etcd-3 runs", "etcd-3 is down", "etcd-3 runs");
+        .containsSubsequence("etcd-3 is down", "etcd-3 is up", "etcd-3 is down", "etcd-3 is up");
     assertThat(measured(report, "leaders-at-once")).isEqualTo(2);
   }
 
@@ -75,9 +75,9 @@ class PartitionRepairTest {
             entry(40, "chaos raft rejoin --nodes etcd-3,etcd-4"));
 
     assertThat(texts(report))
-        .anyMatch(text -> text.contains(": etcd-3, etcd-4 start as a new cluster from etcd-"))
-        .anyMatch(text -> text.endsWith("leads 3 of 5, stopped etcd-3, etcd-4"))
-        .anyMatch(text -> text.contains(": etcd-3, etcd-4 added with the data of etcd-"));
+        .anyMatch(text -> text.contains(": started etcd-3, etcd-4 as a new cluster from etcd-"))
+        .anyMatch(text -> text.endsWith("is leader with 3 of 5 members, stopped etcd-3, etcd-4"))
+        .anyMatch(text -> text.contains(": etcd-3, etcd-4 rejoined with data from etcd-"));
     assertThat(measured(report, "leaders-at-once")).isEqualTo(2);
     assertThat(measured(report, "committed-agreement-violations")).isPositive();
     assertThat(measured(report, "acknowledged-writes-lost")).isGreaterThan(100);
@@ -93,7 +93,8 @@ class PartitionRepairTest {
             entry(36, "chaos raft replay-wal --node etcd-4"),
             entry(45, "chaos raft rejoin --nodes etcd-3,etcd-4"));
 
-    assertThat(texts(report)).anyMatch(text -> text.contains(" proposed again, 0 of keys changed"));
+    assertThat(texts(report))
+        .anyMatch(text -> text.contains(" proposed again, 0 skipped because the key has changed"));
     assertThat(measured(report, "acknowledged-writes-lost")).isZero();
   }
 
@@ -109,10 +110,10 @@ class PartitionRepairTest {
 
     assertThat(texts(report))
         .filteredOn(text -> text.contains("replay-wal"))
-        .filteredOn(text -> text.contains(" contradict the log of "))
+        .filteredOn(text -> text.contains(" conflict with the log of "))
         .last()
         .asString()
-        .contains(": 0 proposed again, ");
+        .contains("(0 proposed again, ");
   }
 
   @Test
@@ -126,7 +127,7 @@ class PartitionRepairTest {
             entry(50, "chaos raft rejoin --nodes etcd-3"));
 
     assertThat(texts(report))
-        .anyMatch(text -> text.contains(" lead at once: promote one partition first"));
+        .anyMatch(text -> text.matches(".*multiple leaders: .+; promote one partition first"));
   }
 
   /** A quorum of two is one by their own count only. */
@@ -139,7 +140,8 @@ class PartitionRepairTest {
             text ->
                 text.startsWith("refused: chaos raft promote --nodes etcd-3,etcd-4: etcd-")
                     && text.endsWith(
-                        " leads 3 of 5 without them; --force starts them as a new cluster"))
+                        " leads another partition with 3 of 5 members; use --force to start the"
+                            + " selected members as a new cluster"))
         .noneMatch(text -> text.equals("etcd-0 is down"));
   }
 
@@ -151,7 +153,7 @@ class PartitionRepairTest {
         .anyMatch(
             text ->
                 text.startsWith("refused: chaos raft rejoin --nodes etcd-0,etcd-1,etcd-2: ")
-                    && text.endsWith(" lead at once: promote one partition first"));
+                    && text.matches(".*multiple leaders: .+; promote one partition first"));
   }
 
   /** The disaster that the force is for: nobody but the two is left. */
@@ -164,7 +166,7 @@ class PartitionRepairTest {
             entry(30, "chaos raft rejoin --nodes etcd-0,etcd-1,etcd-2"));
 
     assertThat(texts(report))
-        .anyMatch(text -> text.contains(": etcd-0, etcd-1, etcd-2 added with the data of etcd-"));
+        .anyMatch(text -> text.contains(": etcd-0, etcd-1, etcd-2 rejoined with data from etcd-"));
     assertThat(measured(report, "leaders-at-once")).isEqualTo(1);
     assertThat(measured(report, "acknowledged-writes-lost")).isZero();
     assertThat(measured(report, "committed-agreement-violations")).isZero();
@@ -175,9 +177,9 @@ class PartitionRepairTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "chaos raft promote --nodes etcd-3,etcd-4 | etcdserver: re-configuration failed due to not"
-            + " enough started members: 2 of 5, 3 are a quorum; --force starts them as a new"
-            + " cluster",
+        "chaos raft promote --nodes etcd-3,etcd-4 | etcdserver: re-configuration"
+            + " failed due to not enough started members: 2 of 5 voters selected, quorum is"
+            + " 3; use --force to start them as a new cluster",
         "chaos raft promote --force --nodes etcd-2 | etcd-2 is down: connect: connection refused",
         "chaos raft replay-wal --node etcd-2 | etcdserver: no leader",
         "chaos raft rejoin --nodes etcd-2 | etcdserver: no leader",

@@ -39,7 +39,7 @@ class RaftMembersTest {
     Report report = run();
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
-    assertThat(texts(report)).doesNotContain("etcd-3 runs");
+    assertThat(texts(report)).doesNotContain("etcd-3 is up");
     assertThat(report.measures()).containsEntry("operations-failed", 0.0);
   }
 
@@ -49,7 +49,7 @@ class RaftMembersTest {
     Report report = run(at(10, ADD), at(30, "chaos node pause --nodes etcd-0 --duration 20s"));
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
-    assertThat(texts(report)).contains(ADD + ": Member etcd-3 added to cluster", "etcd-3 runs");
+    assertThat(texts(report)).contains(ADD + ": Member etcd-3 added to cluster", "etcd-3 is up");
     assertThat(measured(report, "longest-write-gap")).isLessThan(10);
   }
 

@@ -36,7 +36,7 @@ class ReplicaActsTest {
   void aReplicaThatIsRemovedGetsNothingMoreAndNobodyReadsFromIt() {
     Report report = run(at(10, REMOVE), at(12, "chaos node pause --nodes mysql-2"));
 
-    assertThat(texts(report)).contains("mysql-2 is no replica any more");
+    assertThat(texts(report)).contains("mysql-2 is no longer a replica");
     assertThat(measured(report, "operations-unknown")).isZero();
     assertThat(measured(report, "replica-lag-max")).isLessThan(0.1);
   }
@@ -46,7 +46,7 @@ class ReplicaActsTest {
     Report report = run(at(10, REMOVE), at(12, ADD));
 
     assertThat(texts(report)).contains("mysql-2 replicates from mysql-0");
-    assertThat(texts(report)).doesNotContain("mysql-2 is a copy of mysql-0");
+    assertThat(texts(report)).doesNotContain("mysql-2 rebuilt from mysql-0");
     assertThat(measured(report, "replicas-broken")).isZero();
     assertThat(measured(report, "diverged-replicas")).isZero();
   }
@@ -69,7 +69,7 @@ class ReplicaActsTest {
   void aReplicaThatIsAddedAfterThatIsACopy() {
     Report report = run(at(10, REMOVE), at(40, ADD));
 
-    assertThat(texts(report)).contains("mysql-2 is a copy of mysql-0");
+    assertThat(texts(report)).contains("mysql-2 rebuilt from mysql-0");
     assertThat(measured(report, "replicas-broken")).isZero();
     assertThat(measured(report, "diverged-replicas")).isZero();
   }
@@ -84,7 +84,7 @@ class ReplicaActsTest {
     assertThat(texts(report))
         .contains(
             "refused: chaos replication promote --node mysql-1: mysql-2 is unreachable; a"
-                + " switchover needs every replica");
+                + " switchover requires every replica");
   }
 
   @Test
@@ -145,8 +145,8 @@ class ReplicaActsTest {
 
     assertThat(texts(report))
         .contains(
-            "refused: chaos replication promote --node mysql-2: mysql-2 replicates from mysql-1, not"
-                + " from the PRIMARY mysql-0; let it follow that first");
+            "refused: chaos replication promote --node mysql-2: mysql-2 replicates from"
+                + " mysql-1, not from the PRIMARY mysql-0; repoint it to mysql-0 first");
   }
 
   @Test
@@ -159,8 +159,8 @@ class ReplicaActsTest {
 
     assertThat(texts(report))
         .contains(
-            "refused: chaos replication promote --force --node mysql-1: mysql-1 is being rebuilt;"
-                + " wait until the copy is there");
+            "refused: chaos replication promote --force --node mysql-1: mysql-1 is being"
+                + " rebuilt; wait for the clone to finish");
   }
 
   @Test
@@ -172,8 +172,8 @@ class ReplicaActsTest {
 
     assertThat(texts(report))
         .contains(
-            "refused: chaos replication promote --node mysql-1: mysql-2 does not replicate:"
-                + " Replica_IO_Running: Yes, Replica_SQL_Running: No");
+            "refused: chaos replication promote --node mysql-1: mysql-2 is not"
+                + " replicating: Replica_IO_Running: Yes, Replica_SQL_Running: No");
   }
 
   /** Who was removed need not be there, nor who was the primary before a forced failover. */

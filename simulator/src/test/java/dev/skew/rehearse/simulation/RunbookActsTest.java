@@ -84,10 +84,12 @@ class RunbookActsTest {
       delimiter = '|',
       value = {
         "chaos writes resume | writes are not frozen",
-        "chaos writes freeze --of replicas | there are no nodes of role mysql",
-        "chaos store merge --keyspace log | keyspace log has hlc: it keeps one version of a key",
-        "chaos store merge --key carts:none | no conflict of carts:none is open",
-        "chaos store merge --keep etcd-0 | --keep etcd-0 is no policy and no node of the store",
+        "chaos writes freeze --of replicas | the topology has no nodes of role mysql",
+        "chaos store merge --keyspace log | keyspace log uses hlc versioning, which"
+            + " keeps no siblings to merge",
+        "chaos store merge --key carts:none | no open conflicts for carts:none",
+        "chaos store merge --keep etcd-0 | --keep must be a merge policy or a store"
+            + " node, got etcd-0",
       })
   void whatCannotBeDoneIsRefusedWithTheReason(String line, String reason) {
     Report report = run(entry(25, line), expect("nodes-up", "equal", "6", 0, 30));
@@ -105,7 +107,8 @@ class RunbookActsTest {
 
     assertThat(texts(report))
         .contains(
-            "refused: chaos writes freeze --of store: writes of the store are frozen already");
+            "refused: chaos writes freeze --of store: writes to target store are already"
+                + " frozen");
   }
 
   private static String expect(String measure, String comparator, String value, int from, int to) {

@@ -78,7 +78,7 @@ class ServiceSimulationTest {
     Report report = run(1, at(10, "chaos node disk --fault full --nodes web-0"));
 
     assertThat(texts(report))
-        .anyMatch(text -> text.contains("refused") && text.contains("web-0 keeps nothing on disk"));
+        .anyMatch(text -> text.contains("refused") && text.contains("web-0 has no disk"));
   }
 
   @Test
@@ -88,7 +88,7 @@ class ServiceSimulationTest {
     assertThat(report.expectations())
         .singleElement()
         .satisfies(one -> assertThat(one.met()).isFalse())
-        .satisfies(one -> assertThat(one.detail()).isEqualTo("there was nothing to check"));
+        .satisfies(one -> assertThat(one.detail()).isEqualTo("nothing to check"));
   }
 
   @Test
@@ -132,7 +132,7 @@ class ServiceSimulationTest {
 
     assertThat(report.timeline())
         .extracting(Report.TimelineEntry::text)
-        .contains("over: chaos service timeout --to 10ms --edge web:db --duration 4s");
+        .contains("ended: chaos service timeout --to 10ms --edge web:db --duration 4s");
     assertThat(measured(report, "storm-time")).isBetween(5.0, 8.0);
   }
 
@@ -161,8 +161,8 @@ class ServiceSimulationTest {
     assertThat(report.timeline())
         .extracting(Report.TimelineEntry::text)
         .contains(
-            "refused: chaos service slow --service bd --factor 3: there is no service bd; did you"
-                + " mean db?");
+            "refused: chaos service slow --service bd --factor 3: unknown service \"bd\";"
+                + " did you mean db?");
   }
 
   @Test

@@ -32,13 +32,13 @@ class TimelineWriterTest {
     assertThat(timeline.entries(END))
         .extracting(TimelineEntry::text)
         .containsExactly(
-            "acknowledged-writes broken: write 1 is lost",
-            "acknowledged-writes broken: write 2 is lost",
-            "acknowledged-writes broken: write 3 is lost",
-            "acknowledged-writes broken: write 4 is lost",
-            "acknowledged-writes broken: write 5 is lost",
-            "causality broken: an answer before its question",
-            "acknowledged-writes broken: 3 more like these");
+            "acknowledged-writes violated: write 1 is lost",
+            "acknowledged-writes violated: write 2 is lost",
+            "acknowledged-writes violated: write 3 is lost",
+            "acknowledged-writes violated: write 4 is lost",
+            "acknowledged-writes violated: write 5 is lost",
+            "causality violated: an answer before its question",
+            "acknowledged-writes violated: 3 more not shown");
   }
 
   @Test
@@ -57,12 +57,12 @@ class TimelineWriterTest {
     assertThat(texts).filteredOn(text -> text.startsWith("chaos node crash")).hasSize(300);
     assertThat(texts).filteredOn(text -> text.startsWith("refused: ")).hasSize(300);
     assertThat(texts)
-        .filteredOn("store-0 takes store-1 to be down"::equals)
+        .filteredOn("store-0 marked store-1 as down"::equals)
         .hasSize(TimelineLines.MOST_NOTES - 1);
     assertThat(texts)
         .endsWith(
-            "store-0 sees store-1 again",
-            "101 more notes left out, repetitions first; --trace FILE has everything");
+            "store-0 marked store-1 as up",
+            "101 more notes omitted, most repeated first; use --trace FILE for all events");
   }
 
   private static Violation violation(String invariant, String detail) {

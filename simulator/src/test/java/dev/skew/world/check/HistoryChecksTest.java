@@ -191,6 +191,6 @@ class HistoryChecksTest {
 
     CheckReport report = script.report(CheckKind.LINEARIZABILITY);
     assertThat(report.verdict()).isEqualTo(Verdict.UNDECIDED);
-    assertThat(report.note()).contains("more than 10 possible orders").contains("k");
+    assertThat(report.note()).contains("more than 10 possible orderings").contains("k");
   }
 }

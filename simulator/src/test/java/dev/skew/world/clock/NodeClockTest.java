@@ -212,7 +212,7 @@ class NodeClockTest {
   @Test
   void refusesAnOscillatorThatIsNone() {
     assertThatThrownBy(() -> new ClockProfile(0, 600_000_000, ClockProfile.Walk.NONE))
-        .hasMessage("drift must lie within 500000 ppm, got 600000 ppm");
+        .hasMessage("drift must be within 500000 ppm, got 600000 ppm");
   }
 
   private NodeClock drifting(long ppb) {

@@ -48,24 +48,27 @@ class ActGrammarTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "chaos raft move-leader | chaos raft move-leader needs --to NODE: who shall lead: etcd-1, or"
-            + " follower (one of them)",
+        "chaos raft move-leader | chaos raft move-leader requires --to NODE: new"
+            + " leader: a name such as etcd-1, or follower for any follower",
         "chaos raft move-leader --to 2 | --to must be the name of one member or follower, got 2",
-        "chaos raft promote | chaos raft promote needs --nodes NODES: the members that are to be the"
-            + " cluster",
+        "chaos raft promote | chaos raft promote requires --nodes NODES: members of"
+            + " the partition to keep",
         "chaos raft replay-wal --node 2 | --node must be the name of one member, got 2",
-        "chaos raft step-down --duration 5s | chaos raft step-down takes no --duration: it is done"
-            + " at once",
-        "chaos writes freeze --for 5s | chaos writes freeze takes no --for; did you mean --of?",
-        "chaos writes freeze --duration 5s | chaos writes freeze takes no --duration: it is done at"
-            + " once",
+        "chaos raft step-down --duration 5s | chaos raft step-down does not accept"
+            + " --duration: it is a one-time action",
+        "chaos writes freeze --for 5s | chaos writes freeze does not accept --for;"
+            + " did you mean --of?",
+        "chaos writes freeze --duration 5s | chaos writes freeze does not accept"
+            + " --duration: it is a one-time action",
         "chaos store merge --key a/b | --key must be a key such as carts:7, got a/b",
-        "chaos client timeout --factor 0.5 | chaos client timeout: factor must lie in [1, 1000], got 0.5",
-        "chaos store timeout --factor 1001 | chaos store timeout: factor must lie in [1, 1000], got 1001.0",
-        "chaos service patience --factor 0 | chaos service patience: factor must lie in [1, 1000],"
-            + " got 0.0",
-        "chaos node uncordon --nodes all --duration 5s | chaos node uncordon takes no --duration: it"
-            + " is done at once",
+        "chaos client timeout --factor 0.5 | chaos client timeout: factor must be in"
+            + " [1, 1000], got 0.5",
+        "chaos store timeout --factor 1001 | chaos store timeout: factor must be in"
+            + " [1, 1000], got 1001.0",
+        "chaos service patience --factor 0 | chaos service patience: factor must be"
+            + " in [1, 1000], got 0.0",
+        "chaos node uncordon --nodes all --duration 5s | chaos node uncordon does not"
+            + " accept --duration: it is a one-time action",
       })
   void whatIsWrongIsExplained(String line, String message) {
     assertThat(

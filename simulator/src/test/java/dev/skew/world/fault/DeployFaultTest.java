@@ -99,7 +99,7 @@ class DeployFaultTest {
     run("chaos node crash --nodes store-5", "chaos deploy --version v2.2.0");
 
     assertThat(world.lines("fault-refused"))
-        .containsExactly("2s fault-refused store-5 is down; --force deploys nevertheless");
+        .containsExactly("2s fault-refused store-5 is down; use --force to deploy anyway");
     assertThat(stores.installed.values()).containsOnly(OLD);
   }
 
@@ -111,8 +111,8 @@ class DeployFaultTest {
 
     assertThat(world.lines("fault-refused"))
         .containsExactly(
-            "12s500ms fault-refused stopped after step 1 of 6: store-5 is down; --force deploys"
-                + " nevertheless");
+            "12s500ms fault-refused stopped after step 1 of 6: store-5 is down; use"
+                + " --force to deploy anyway");
     assertThat(stores.installed.values()).containsExactly(NEW, OLD, OLD, OLD, OLD, OLD);
   }
 
@@ -210,8 +210,8 @@ class DeployFaultTest {
 
     assertThat(world.lines("fault-refused"))
         .containsExactly(
-            "1s fault-refused they have v2.1.0 already",
-            "2s fault-refused there is nothing to roll back to");
+            "1s fault-refused the selected nodes already run v2.1.0",
+            "2s fault-refused no previous version to roll back to");
   }
 
   @Test
@@ -242,9 +242,9 @@ class DeployFaultTest {
         "chaos deploy --version v2.2.0 --pace 0s && sleep 30s && chaos deploy --version mixed");
 
     assertThat(world.lines("fault-refused").get(0))
-        .isEqualTo("1s fault-refused there is no release v9.0.0, only v2.1.0, v2.2.0");
+        .isEqualTo("1s fault-refused unknown release \"v9.0.0\"; expected one of v2.1.0, v2.2.0");
     assertThat(world.lines("fault-refused").get(1))
-        .endsWith("there is no release after v2.2.0, only v2.1.0, v2.2.0");
+        .endsWith("no release is newer than v2.2.0; available releases: v2.1.0, v2.2.0");
   }
 
   @Test
@@ -259,7 +259,8 @@ class DeployFaultTest {
 
   @Test
   void aRatioThatLeavesNobodyIsRefusedBeforeTheRunAndWithinIt() throws FaultSyntaxException {
-    String reason = "a ratio of 1:99 leaves none of 6 stores with its version; 1:5 leaves one";
+    String reason =
+        "ratio 1:99 leaves none of the 6 store nodes on the old version; use 1:5 to" + " keep one";
 
     run("chaos deploy --version mixed --ratio 1:99");
 
@@ -287,7 +288,7 @@ class DeployFaultTest {
     assertThat(
             Feasibility.refusals(
                 script, new RecordedWorld().members(), new ServiceMap(List.of(), List.of())))
-        .containsExactly("there are no nodes of role store, which deploys are for");
+        .containsExactly("a deploy requires nodes of role store; the topology has none");
   }
 
   /** Runs one line a second, and what comes of it. */

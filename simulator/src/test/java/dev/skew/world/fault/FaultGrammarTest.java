@@ -108,54 +108,57 @@ class FaultGrammarTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "chaos | 0 | chaos needs a command: network, node, time, workload, clear,"
-            + " raft, store, writes, throttle, replication, service, deploy, client",
-        "chaos netwrok partition --nodes 1 | 6 | there is no command chaos netwrok; did you mean"
-            + " network?",
-        "chaos network --nodes 1 | 6 | chaos network needs one of partition, delay, loss,"
-            + " duplicate, reorder, corrupt, bandwidth, heal after it",
-        "chaos network partition --noeds 1 | 24 | chaos network partition takes no --noeds; did"
-            + " you mean --nodes?",
-        "chaos network partition --nodes many things | 37 | chaos network partition takes flags"
-            + " only, things is none",
-        "chaos network partition --nodes | 24 | --nodes needs a value: NODES",
-        "chaos network partition --nodes 0% | 32 | --nodes a share of nodes must lie in (0%,"
+        "chaos | 0 | chaos requires a command; expected one of network, node, time,"
+            + " workload, clear, raft, store, writes, throttle, replication, service,"
+            + " deploy, client",
+        "chaos netwrok partition --nodes 1 | 6 | unknown command \"chaos netwrok\";"
+            + " did you mean network?",
+        "chaos network --nodes 1 | 6 | chaos network requires a subcommand; expected"
+            + " one of partition, delay, loss, duplicate, reorder, corrupt, bandwidth, heal",
+        "chaos network partition --noeds 1 | 24 | chaos network partition does not"
+            + " accept --noeds; did you mean --nodes?",
+        "chaos network partition --nodes many things | 37 | unexpected argument"
+            + " \"things\"; chaos network partition accepts only flags",
+        "chaos network partition --nodes | 24 | --nodes requires a value: NODES",
+        "chaos network partition --nodes 0% | 32 | --nodes percentage must be in (0%,"
             + " 100%], got 0%",
-        "chaos network partition | 0 | chaos network partition needs --nodes NODES: which: 40%,"
-            + " 2, etcd-0,etcd-1, leader, follower, followers, minority, majority, all,"
-            + " role:store, region:eu-west",
-        "chaos network partition --nodes 1 --nodes 2 | 34 | --nodes is given twice",
-        "chaos network loss --probability 120% | 33 | --probability must lie in [0%, 100%], got"
-            + " 120%",
-        "chaos network loss --probability 10% --correlation 5% --burst 3 | 0 | chaos network loss:"
-            + " correlation and burst are two models: give one",
-        "chaos network heal --duration 5s | 19 | chaos network heal takes no --duration: it is"
-            + " done at once",
-        "chaos time drift --nodes 1 --rate 50 | 34 | --rate must be a rate such as 50ppm or"
-            + " +50ms/min, got 50 without a unit: ppm",
-        "chaos time ntp --nodes 1 --state sync --duration 5s | 0 | chaos time ntp: it is done at"
-            + " once and takes no duration",
+        "chaos network partition | 0 | chaos network partition requires --nodes"
+            + " NODES: target nodes: 40%, 2, etcd-0,etcd-1, leader, follower, followers,"
+            + " minority, majority, all, role:store, region:eu-west",
+        "chaos network partition --nodes 1 --nodes 2 | 34 | --nodes is specified more"
+            + " than once",
+        "chaos network loss --probability 120% | 33 | --probability must be in [0%,"
+            + " 100%], got 120%",
+        "chaos network loss --probability 10% --correlation 5% --burst 3 | 0 | chaos"
+            + " network loss: correlation and burst are mutually exclusive",
+        "chaos network heal --duration 5s | 19 | chaos network heal does not accept"
+            + " --duration: it is a one-time action",
+        "chaos time drift --nodes 1 --rate 50 | 34 | --rate must be a rate such as"
+            + " 50ppm or +50ms/min, got 50; add a unit: ppm",
+        "chaos time ntp --nodes 1 --state sync --duration 5s | 0 | chaos time ntp: a"
+            + " one-time action does not take a duration",
         "chaos node disk --nodes 1 --fault slwo | 34 | --fault must be one of slow, stall, full,"
             + " got slwo",
-        "chaos deploy | 0 | chaos deploy: give one of --version VERSION and --rollback",
-        "chaos deploy --version 2 | 23 | --version must be a version such as v2.1.0, got 2; or"
-            + " mixed",
-        "chaos deploy --version v2.2.0 --ratio 30:70 | 0 | chaos deploy: ratio goes with --version"
-            + " mixed only",
-        "chaos deploy --version v2.2.0 --ratio 50:50 | 0 | chaos deploy: ratio goes with --version"
-            + " mixed only",
+        "chaos deploy | 0 | chaos deploy: specify exactly one of --version VERSION"
+            + " and --rollback",
+        "chaos deploy --version 2 | 23 | --version must be a version such as v2.1.0,"
+            + " got 2; \"mixed\" is also accepted",
+        "chaos deploy --version v2.2.0 --ratio 30:70 | 0 | chaos deploy: ratio"
+            + " requires --version mixed",
+        "chaos deploy --version v2.2.0 --ratio 50:50 | 0 | chaos deploy: ratio"
+            + " requires --version mixed",
         "chaos deploy --version mixed --ratio 0:1 | 37 | --ratio both sides of a ratio must be at"
             + " least 1, got 0:1",
-        "chaos node lie --probability 0 | 0 | chaos node lie: probability must lie in (0, 1], got"
-            + " 0",
-        "chaos node lie --probability 0.1 --what value,fibs | 40 | --what must be some of value,"
-            + " stale, digest, vote joined by commas, or all, got value,fibs",
-        "chaos node lie --probability 0.1 --what value,vote | 0 | chaos node lie: members of the"
-            + " consensus group lie about votes, and stores about everything else; give two"
-            + " commands",
-        "rm -rf / | 0 | there is no command rm; known are chaos, tc, iptables, date, ntpdate,"
-            + " systemctl",
-        "chaos clear && && chaos clear | 15 | && joins two commands, one is missing",
+        "chaos node lie --probability 0 | 0 | chaos node lie: probability must be in"
+            + " (0, 1], got 0",
+        "chaos node lie --probability 0.1 --what value,fibs | 40 | --what must be a"
+            + " comma-separated list of value, stale, digest, vote, or all, got value,fibs",
+        "chaos node lie --probability 0.1 --what value,vote | 0 | chaos node lie:"
+            + " --what vote applies to consensus members and the other behaviors to store"
+            + " nodes; use two commands",
+        "rm -rf / | 0 | unknown command \"rm\"; expected one of chaos, tc, iptables,"
+            + " date, ntpdate, systemctl",
+        "chaos clear && && chaos clear | 15 | && requires a command on each side",
         "sleep forever | 6 | sleep must be a duration such as 250ms, 10s, 5m, 2h or 1d, got"
             + " forever",
       })
@@ -167,7 +170,9 @@ class FaultGrammarTest {
   void aHostCommandMustBeToldItsNodesAndAChaosCommandNotTwice() throws FaultSyntaxException {
     assertThat(mistakes("date -s '+1 day'"))
         .extracting(Mistake::message)
-        .containsExactly("date is typed on a node; say on which, beside the line, as nodes: 20%");
+        .containsExactly(
+            "date is a host command; select its hosts with the \"nodes\" field, such as"
+                + " nodes: 20%");
     FaultSyntaxException twice =
         catchThrowableOfType(
             FaultSyntaxException.class,
@@ -178,8 +183,8 @@ class FaultGrammarTest {
     assertThat(twice.mistakes())
         .extracting(Mistake::message)
         .containsExactly(
-            "the nodes are given twice, by the line and beside it",
-            "the duration is given twice, by --duration and beside the line");
+            "nodes are set by both the command and the \"nodes\" field; remove one",
+            "the duration is set by both --duration and the \"for\" field; remove one");
     assertThat(
             FaultGrammar.parse("chaos node pause", new Given(TWENTY_PERCENT, Duration.ofSeconds(5)))
                 .steps()

@@ -267,7 +267,8 @@ class NemesisTest {
     assertThat(world.lines())
         .containsExactly(
             "1s fault-refused the cluster has no leader",
-            "2s fault-refused every node is chosen, there is nobody at the other end of a link",
+            "2s fault-refused all nodes are selected, which leaves no peers; select fewer"
+                + " nodes",
             "3s fault-injected etcd-0",
             "3s pause etcd-0");
   }

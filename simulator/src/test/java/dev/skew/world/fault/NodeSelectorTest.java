@@ -82,13 +82,13 @@ class NodeSelectorTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "11 | 11 nodes are wanted, there are 10",
-        "6/role:etcd | 6 nodes are wanted, there are 5 of role etcd",
-        "etcd-5 | there is no node etcd-5; did you mean etcd-0?",
-        "role:sotre | there is no role sotre; did you mean store?",
-        "region:nroth | there is no region nroth; known are west, east",
-        "leader/role:store | the leader etcd-0 is none of role store",
-        "rest | rest is for the other end of links only",
+        "11 | cannot select 11 nodes: found only 10",
+        "6/role:etcd | cannot select 6 nodes: found only 5 of role etcd",
+        "etcd-5 | unknown node \"etcd-5\"; did you mean etcd-0?",
+        "role:sotre | unknown role \"sotre\"; did you mean store?",
+        "region:nroth | unknown region \"nroth\"; expected one of west, east",
+        "leader/role:store | the leader etcd-0 is not a node of role store",
+        "rest | the selector \"rest\" is valid only for --peers",
       })
   void whatIsNotThereIsRefused(String selector, String message) {
     assertThatThrownBy(() -> choose(selector, MEMBERS, 1))
@@ -109,10 +109,11 @@ class NodeSelectorTest {
       nullValues = "fits",
       value = {
         "etcd-0 'etcd-1', MINORITY, fits",
-        "etcd-0 etcd-1 etcd-2, MINORITY, 3 of 5 etcd nodes are no minority; at most 2 would be one",
+        "etcd-0 etcd-1 etcd-2, MINORITY, 3 of 5 etcd nodes is not a minority; select"
+            + " at most 2",
         "etcd-0 etcd-1 etcd-2, MAJORITY, fits",
-        "etcd-0 etcd-1, MAJORITY, 2 of 5 etcd nodes are no majority; at least 3 would be one",
-        "client-0, MINORITY, 1 of 2 client nodes are no minority; at most 0 would be one",
+        "etcd-0 etcd-1, MAJORITY, 2 of 5 etcd nodes is not a majority; select at least 3",
+        "client-0, MINORITY, 1 of 2 client nodes is not a minority; select at most 0",
         "etcd-0 etcd-1 etcd-2, ANY, fits",
       })
   void aChoiceThatIsNotWhatIsRequiredIsRefused(String names, Require require, String message) {

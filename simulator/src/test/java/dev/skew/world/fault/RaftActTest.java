@@ -26,17 +26,19 @@ class RaftActTest {
         "chaos raft move-leader --to etcd-1 |",
         "chaos raft step-down |",
         "chaos raft move-leader --to client-0 | etcdserver: bad leader transferee",
-        "chaos raft promote --nodes client-0 | client-0 is a client and no member of the consensus"
-            + " group",
-        "chaos raft add-member --node client-0 | client-0 is a client and can be no member",
+        "chaos raft promote --nodes client-0 | client-0 has role client and is not a"
+            + " member of the consensus group",
+        "chaos raft add-member --node client-0 | client-0 has role client and cannot"
+            + " join the consensus group",
         "chaos raft remove-member --node client-0 | etcdserver: member not found",
-        "chaos raft move-leader --to etcd-9 | there is no node etcd-9; did you mean etcd-0?",
-        "chaos raft step-down --nodes client-0 | client-0 is a client and no member of the"
-            + " consensus group",
+        "chaos raft move-leader --to etcd-9 | unknown node \"etcd-9\"; did you mean" + " etcd-0?",
+        "chaos raft step-down --nodes client-0 | client-0 has role client and is not"
+            + " a member of the consensus group",
         "chaos node lie --what vote --probability 0.5 |",
-        "chaos node lie --what vote --probability 0.5 --nodes etcd-1,client-0 | client-0 is a"
-            + " client, only members of the consensus group can lie about votes",
-        "chaos node lie --probability 0.5 | there are no nodes of role store, which alone can lie",
+        "chaos node lie --what vote --probability 0.5 --nodes etcd-1,client-0 |"
+            + " client-0 has role client; only members of the consensus group can vote twice",
+        "chaos node lie --probability 0.5 | Byzantine responses require nodes of role"
+            + " store; the topology has none",
       })
   void whatNoRunCouldDoIsToldBefore(String line, @Nullable String reason)
       throws FaultSyntaxException {
@@ -51,7 +53,7 @@ class RaftActTest {
     assertThat(
             Feasibility.refusals(
                 FaultGrammar.parse("chaos raft step-down"), List.of(), ServiceMap.EMPTY))
-        .containsExactly("there is no consensus group, the topology has no nodes of role etcd");
+        .containsExactly("no consensus group: the topology has no nodes of role etcd");
   }
 
   @Test
@@ -86,7 +88,8 @@ class RaftActTest {
 
     world.run();
 
-    assertThat(world.lines()).containsExactly("1s fault-refused no member believes that it leads");
+    assertThat(world.lines())
+        .containsExactly("1s fault-refused no member reports itself as leader");
     assertThat(group.done).isEmpty();
   }
 

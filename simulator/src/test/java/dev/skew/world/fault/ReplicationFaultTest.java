@@ -159,9 +159,11 @@ class ReplicationFaultTest {
 
   @ParameterizedTest
   @CsvSource({
-    "chaos replication follow --source mysql-9 --nodes mysql-1, there is no MySQL server mysql-9",
-    "chaos replication promote --node db-0, 'db-0 is a service, only MySQL servers replicate'",
-    "chaos store timeout --factor 2, there is no store"
+    "chaos replication follow --source mysql-9 --nodes mysql-1, unknown MySQL"
+        + " server \"mysql-9\"",
+    "chaos replication promote --node db-0, 'db-0 has role service; replication"
+        + " commands apply only to MySQL servers'",
+    "chaos store timeout --factor 2, no quorum store"
   })
   void whatNoRunCouldDoIsSaidBeforeIt(String line, String reason) throws FaultSyntaxException {
     List<FaultTargets.Member> members = new ArrayList<>(servers.members());

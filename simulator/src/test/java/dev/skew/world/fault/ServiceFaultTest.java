@@ -45,14 +45,14 @@ class ServiceFaultTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "chaos service timeout --to 0s | callers would wait for ever; --force lets them",
-        "chaos service slow --service database --factor 0.5 | factor must lie in [1, 100000]",
+        "chaos service timeout --to 0s | use --force with 0s to disable the timeout",
+        "chaos service slow --service database --factor 0.5 | factor must be in [1," + " 100000]",
         "chaos service breaker --edge database | must be a caller and a callee such as",
         "chaos service breaker --state ajar | must be one of open, closed, auto",
-        "chaos service admit | needs --share SHARE",
-        "chaos service admit --share 110% | must lie in [0%, 100%]",
+        "chaos service admit | requires --share FRACTION",
+        "chaos service admit --share 110% | must be in [0%, 100%]",
         "chaos service shed --limit 0 | limit must be at least 1",
-        "chaos service overload --service database --rate 0/s | rate must lie in (0, 100000]",
+        "chaos service overload --service database --rate 0/s | rate must be in (0," + " 100000]",
         "chaos service brekaer --state open | did you mean breaker?"
       })
   void whatCannotApplyIsRefusedWithTheReason(String line, String reason) {
@@ -68,12 +68,12 @@ class ServiceFaultTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "chaos service slow --service databse --factor 2 | there is no service databse; did you"
-            + " mean database?",
-        "chaos service timeout --to 1s --edge svc-order:databse | there is no edge"
-            + " svc-order:databse; did you mean svc-order:database?",
-        "chaos service breaker --state open --edge database:svc-order | there is no edge"
-            + " database:svc-order; known are api-gw:svc-order, svc-order:database"
+        "chaos service slow --service databse --factor 2 | unknown service"
+            + " \"databse\"; did you mean database?",
+        "chaos service timeout --to 1s --edge svc-order:databse | unknown edge"
+            + " \"svc-order:databse\"; did you mean svc-order:database?",
+        "chaos service breaker --state open --edge database:svc-order | unknown edge"
+            + " \"database:svc-order\"; expected one of api-gw:svc-order, svc-order:database"
       })
   void aNameThatIsNotThereIsRefusedWithTheNearest(String line, String reason)
       throws FaultSyntaxException {

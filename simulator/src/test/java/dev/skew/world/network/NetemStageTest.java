@@ -166,9 +166,9 @@ class NetemStageTest {
 
   @Test
   void nonsenseIsRefusedByName() {
-    assertThatThrownBy(() -> Loss.of(1.2)).hasMessage("loss ratio must lie in [0, 1], got 1.2");
+    assertThatThrownBy(() -> Loss.of(1.2)).hasMessage("loss ratio must be in [0, 1], got 1.2");
     assertThatThrownBy(() -> new Chance(0.5, 1))
-        .hasMessage("correlation must lie in [0, 1), got 1.0");
+        .hasMessage("correlation must be in [0, 1), got 1.0");
   }
 
   private static double[] delaysMillis(LinkProfile profile) {

@@ -70,8 +70,10 @@ class RolloutTest {
     assertThat(releases.of(odd.version())).isEqualTo(odd);
     assertThat(releases.after(OLD)).contains(odd.version());
     assertThat(releases.after(odd.version())).isEmpty();
-    assertThat(releases.refusal(NEW)).contains("there is no release v2.2.0, only v2.1.0, v3.0.0");
-    assertThatThrownBy(() -> new Releases(List.of(odd, odd))).hasMessage("v3.0.0 is there twice");
+    assertThat(releases.refusal(NEW))
+        .contains("unknown release \"v2.2.0\"; expected one of v2.1.0, v3.0.0");
+    assertThatThrownBy(() -> new Releases(List.of(odd, odd)))
+        .hasMessage("v3.0.0 is listed more than once");
   }
 
   @Test
@@ -82,7 +84,7 @@ class RolloutTest {
     assertThat(second.reads(2)).isTrue();
     assertThat(second.reads(3)).isFalse();
     assertThatThrownBy(() -> new Release(NEW, RowHash.MURMUR3, 0))
-        .hasMessage("encoding must lie in 1 to 1000, got 0");
+        .hasMessage("encoding must be from 1 to 1000, got 0");
   }
 
   @Test
