@@ -162,7 +162,7 @@ final class RuleFileReader {
             each.rejectKey(
                 name.equals(Labels.NAME)
                     ? "must not be set; use record to name the metric"
-                    : "invalid label name; use letters, digits and _, and do not start with a digit");
+                    : "invalid label name; use letters, digits and _, with no leading digit");
           }
         });
     return labels;

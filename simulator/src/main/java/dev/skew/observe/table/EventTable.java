@@ -20,7 +20,8 @@ record EventTable(EventLog log) implements Table {
           text("level", "debug, info, warn or error"),
           text(
               "component",
-              "etcd, store, mysqld, server, client, audit, ntpd, systemd-resolved or a service name"),
+              "etcd, store, mysqld, server, client, audit, ntpd, systemd-resolved"
+                  + " or a service name"),
           text("kind", "event type, such as role-changed"),
           text("message", "log message"),
           text("fields", "structured fields, as JSON"));

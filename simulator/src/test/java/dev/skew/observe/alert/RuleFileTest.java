@@ -92,7 +92,7 @@ class RuleFileTest {
             "rules.yml:7:10: groups[0].rules[0].for: must be a duration such as 30s or 1h30m, got"
                 + " 5 minutes",
             "rules.yml:9:7: groups[0].rules[0].labels.1st: invalid label name; use"
-                + " letters, digits and _, and do not start with a digit",
+                + " letters, digits and _, with no leading digit",
             "rules.yml:10:7: groups[0].rules[0].labels.__name__: must not be set;"
                 + " use record to name the metric",
             "rules.yml:12:23: groups[0].rules[0].annotations.summary: invalid"

@@ -38,7 +38,8 @@ class RoutingTest {
                     .containsExactly(
                         "am.yml:3:3: route: the root route must not have matchers; move them"
                             + " to a child route",
-                        "am.yml:3:13: route.receiver: unknown receiver on-cal; did you mean on-call?",
+                        "am.yml:3:13: route.receiver: unknown receiver on-cal;"
+                            + " did you mean on-call?",
                         "am.yml:4:13: route.group_by: '...' groups by all labels and cannot be"
                             + " combined with other labels",
                         "am.yml:5:3: route.group_intervall: unknown key; did you mean"
@@ -50,8 +51,10 @@ class RoutingTest {
                             + " expression: error parsing regexp: missing closing ): `(?s)^(?:()$`",
                         "am.yml:10:40: route.routes[1].group_wait: must be a duration such as 30s"
                             + " or 1h30m, got soon",
-                        "am.yml:13:9: receivers[1].name: duplicate receiver name; names must be unique",
-                        "am.yml:14:3: receivers[2]: name is required; routes refer to receivers by name"));
+                        "am.yml:13:9: receivers[1].name: duplicate receiver name;"
+                            + " names must be unique",
+                        "am.yml:14:3: receivers[2]: name is required;"
+                            + " routes refer to receivers by name"));
   }
 
   @Test

@@ -87,13 +87,13 @@ class HashRingTest {
     assertThatThrownBy(() -> new KeyspaceSettings.Replication(3, 4, 1))
         .hasMessage("W and R must be between 1 and N, got N 3, W 4, R 1");
     assertThatThrownBy(() -> KeyspaceSettings.of("cart", Versioning.VECTOR_CLOCK).withCommitWait())
-        .hasMessage("keyspace cart: commit-wait needs versions by timestamp, not vector-clock");
+        .hasMessage("keyspace cart: commit-wait requires timestamp versioning, got vector-clock");
     assertThatThrownBy(
             () ->
                 StoreSettings.of(
                     KeyspaceSettings.of("a", Versioning.HLC),
                     KeyspaceSettings.of("a", Versioning.CRDT)))
-        .hasMessage("keyspace a is set up twice");
+        .hasMessage("keyspace a is defined twice");
     assertThatThrownBy(() -> new StoreSettings.Trees(48, 1))
         .hasMessage("leaves must be a power of two from 2 to 1024, got 48");
   }
