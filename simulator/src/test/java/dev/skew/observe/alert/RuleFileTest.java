@@ -162,11 +162,11 @@ class RuleFileTest {
   @Test
   void refusesWhatIsNoRuleFile() {
     assertThat(problems("name: x\n"))
-        .containsExactly("rules.yml:1:1: name: unknown key; known are groups");
+        .containsExactly("rules.yml:1:1: name: unknown key; expected one of groups");
     assertThat(problems("groups: 5\n"))
         .containsExactly("rules.yml:1:9: groups: must be a list, got 5");
     assertThatThrownBy(() -> read(""))
-        .hasMessageContaining("is empty; a rule file needs at least groups");
+        .hasMessageContaining("empty document; a rule file requires at least groups");
   }
 
   private static RuleFile read(String text) throws BadFileException {

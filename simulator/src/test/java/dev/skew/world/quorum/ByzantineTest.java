@@ -233,7 +233,7 @@ class ByzantineTest {
     assertThat(written.outcome()).isEqualTo(Outcome.OK);
     assertThat(read.values()).containsExactly("new");
     assertThat(bench.count(LieTold.class)).isEqualTo(lies);
-    assertThat(refused.error()).isEqualTo("unavailable: db-" + liar + " is in quarantine");
+    assertThat(refused.error()).isEqualTo("unavailable: db-" + liar + " is quarantined");
     assertThat(missing).containsExactly("old");
     assertThat(lifted.outcome()).isEqualTo(Outcome.OK);
     assertThat(bench.store(liar).row(KEY).orElseThrow().values()).containsExactly("new");

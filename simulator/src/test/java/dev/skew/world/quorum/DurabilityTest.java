@@ -60,7 +60,8 @@ class DurabilityTest {
     ClientResponse written = bench.put(0, KEY, "v");
 
     assertThat(written.outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(written.error()).isEqualTo("3 replicas must keep the write, only 2 can");
+    assertThat(written.error())
+        .isEqualTo("too few replicas can store the write (3 required, 2 available)");
   }
 
   @Test

@@ -105,7 +105,7 @@ class MergerTest {
         new StoreOrder.Merge("", KEY, StoreOrder.Keep.versionOf(bench.id(bench.strangerTo(KEY)))));
 
     assertThat(events(bench, StoreEvent.MergeRefused.class).map(StoreEvent.MergeRefused::reason))
-        .containsExactly("no single version is meant by db-" + bench.strangerTo(KEY));
+        .containsExactly("db-" + bench.strangerTo(KEY) + " does not identify exactly one sibling");
     assertThat(open(bench)).hasSize(1);
   }
 

@@ -85,9 +85,9 @@ class QuarantineTest {
 
     assertThat(third.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(third.error())
-        .startsWith("too few members would be left: 2 of 5, and a decision needs 3")
-        .contains("force casts no votes");
-    assertThat(only.error()).startsWith("db-0 is the last voter; force casts no votes");
+        .startsWith("too few members would remain: 2 of 5, quorum is 3")
+        .contains("--force cannot override this");
+    assertThat(only.error()).startsWith("db-0 is the last voter; --force cannot override this");
     assertThat(bench.quarantinedAt(1)).containsExactly(3, 4);
   }
 
@@ -101,8 +101,7 @@ class QuarantineTest {
 
     assertThat(refused.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(refused.error())
-        .isEqualTo(
-            "too few replicas would be left of some keys of keyspace main: 1, and a quorum is 2");
+        .isEqualTo("too few replicas would remain for some keys in keyspace main: 1, quorum is 2");
     assertThat(forced.outcome()).isEqualTo(Outcome.OK);
   }
 
@@ -113,14 +112,14 @@ class QuarantineTest {
 
     ClientResponse refused = stamped.order(1, 0, false, false);
 
-    assertThat(refused.error()).isEqualTo("db-0 gives out the timestamps of keyspace main");
+    assertThat(refused.error()).isEqualTo("db-0 is the timestamp authority of keyspace main");
   }
 
   @Test
   void onlyWhoIsOutCanBeTakenBack() {
     ClientResponse refused = bench.order(1, 3, true, false);
 
-    assertThat(refused.error()).isEqualTo("db-3 is not in quarantine");
+    assertThat(refused.error()).isEqualTo("db-3 is not quarantined");
   }
 
   @Test

@@ -71,7 +71,8 @@ class RequestsTest {
     ClientResponse written = bench.put(replicas.get(0), KEY, "v");
 
     assertThat(written.outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(written.error()).isEqualTo("write timed out with 1 acknowledgements");
+    assertThat(written.error())
+        .isEqualTo("write timed out waiting for acknowledgments (1 received)");
     assertThat(bench.now()).isBetween(2 * SimTime.SECOND, 2 * SimTime.SECOND + MS);
     assertThat(bench.store(replicas.get(0)).row(KEY)).isPresent();
   }
@@ -85,7 +86,8 @@ class RequestsTest {
     ClientResponse written = bench.put(replicas.get(0), KEY, "v");
 
     assertThat(written.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(written.error()).isEqualTo("unavailable: 2 replicas must take the write, 1 are up");
+    assertThat(written.error())
+        .isEqualTo("unavailable: too few replicas for the write (2 required, 1 up)");
     bench.heal();
     bench.runFor(SimTime.MINUTE);
     assertThat(bench.get(replicas.get(1), KEY).values()).isEmpty();
@@ -114,7 +116,7 @@ class RequestsTest {
     ClientResponse read = bench.call(replicas.get(0), new Operation.Get(KEY, Consistency.ALL), "");
 
     assertThat(read.outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(read.error()).isEqualTo("read timed out with 2 of 3 answers");
+    assertThat(read.error()).isEqualTo("read timed out with 2 of 3 responses");
   }
 
   @Test
@@ -170,7 +172,7 @@ class RequestsTest {
 
     assertThat(compared.outcome()).isEqualTo(Outcome.FAILED);
     assertThat(transaction.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(transaction.error()).contains("without consensus");
+    assertThat(transaction.error()).contains("does not support compare-and-set");
   }
 
   @Test
@@ -190,6 +192,6 @@ class RequestsTest {
     ClientResponse written = small.put(0, KEY, "v");
 
     assertThat(written.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(written.error()).contains("2 replicas must take the write, 1 are up");
+    assertThat(written.error()).contains("too few replicas for the write (2 required, 1 up)");
   }
 }

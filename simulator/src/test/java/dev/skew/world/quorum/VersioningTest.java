@@ -125,7 +125,8 @@ class VersioningTest {
     ClientResponse informed = bench.call(0, new Operation.Put(KEY, "v4"), context);
 
     assertThat(refused.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(refused.error()).isEqualTo("3 siblings: read the key and write with its context");
+    assertThat(refused.error())
+        .isEqualTo("too many siblings (3); read the key and write with its context");
     assertThat(informed.outcome()).isEqualTo(Outcome.OK);
   }
 
@@ -294,9 +295,9 @@ class VersioningTest {
     ClientResponse late = bench.put(3, KEY, "v");
 
     assertThat(early.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(early.error()).isEqualTo("write timed out: db-0 gave no timestamp");
+    assertThat(early.error()).isEqualTo("write timed out waiting for a timestamp from db-0");
     assertThat(late.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(late.error()).isEqualTo("unavailable: db-0, which gives timestamps, is down");
+    assertThat(late.error()).isEqualTo("unavailable: timestamp authority db-0 is down");
     ClientResponse read = bench.call(3, new Operation.Get(KEY, Consistency.QUORUM), "");
     assertThat(read.values()).isEmpty();
   }
