@@ -23,7 +23,7 @@ test("mistakes are explained where they are", async ({ open }) => {
   await page.keyboard.press("Control+Home");
   await page.keyboard.type("dura");
   await page.keyboard.press("Control+Space");
-  await page.getByText("How much virtual time a run lasts.").waitFor();
+  await page.getByText("Run length in virtual time.").waitFor();
   await page.waitForTimeout(100); // the editor takes what comes at once for typing
   await page.keyboard.press("Enter");
   await page.keyboard.type("long\n");

@@ -52,7 +52,7 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   await silence("team=data", "1h", "10m");
   await panel.getByText("pending: starts in 10m, for 1h").waitFor();
   await silence("team!=data", "1h");
-  await page.getByRole("alert").getByText("none of the labels").waitFor();
+  await page.getByRole("alert").getByText("must not match the empty string").waitFor();
   await page.keyboard.press("Escape");
   await page.getByLabel("Matchers").waitFor({ state: "detached" });
 

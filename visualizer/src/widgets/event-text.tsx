@@ -21,7 +21,7 @@ export function EventText(props: { event: SandboxEvent }) {
     <>
       {severity === "none" ? <span /> : <Severity level={severity} word={event.level} iconOnly />}
       <span>
-        <b>{event.node}</b> {event.message}
+        <b>{event.node}:</b> {event.message}
       </span>
     </>
   );

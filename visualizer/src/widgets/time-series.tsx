@@ -130,7 +130,7 @@ function options(
       ],
     },
     series: [
-      { label: "at", value: (_, x: number | null) => (x === null ? "" : stopwatch(x, 0)) },
+      { label: "time", value: (_, x: number | null) => (x === null ? "" : stopwatch(x, 0)) },
       ...names.map((label, i) => ({
         label,
         stroke: seriesColour(i),

@@ -80,7 +80,7 @@ function Rule(props: { rule: AlertRule; at: number; episodes: readonly Episode[]
         <b>{rule.name}</b> <QueryLink query={rule.query} about={rule.name} />
         <p className="dim">
           {withoutTemplate(summary ?? description ?? rule.query)}
-          {remedy && ` → ${remedy}`}
+          {remedy && ` (mitigation: ${remedy})`}
         </p>
         {notes.map((note) => (
           <Remark key={note} text={note} />

@@ -25,7 +25,7 @@ export function Report() {
       >
         Open debrief
       </Button>{" "}
-      <span className="dim">incident timeline and the impact of each action</span>
+      <span className="dim">timeline and impact of each action</span>
       {report.error && <span role="alert"> {report.error.message}</span>}
       {report.data !== undefined && <Reader page={report.data} close={report.reset} />}
     </p>

@@ -16,9 +16,9 @@ export function Outline(props: { outline: Schema<"ScenarioOutline"> }) {
   return (
     <div className={styles.outline}>
       <p>
-        <b>{name}</b> runs for {duration(durationSeconds)}. Nodes:{" "}
+        <b>{name}</b> runs for {duration(durationSeconds)} on{" "}
         {Object.entries(nodes)
-          .map(([role, count]) => `${count} ${role}`)
+          .map(([role, count]) => plural(count, `${role} node`))
           .join(", ")}
         . {expectations === 0 ? "It defines no expectations." : null}
         {expectations > 0 && `It checks ${plural(expectations, "expectation")}.`}

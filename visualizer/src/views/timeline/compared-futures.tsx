@@ -60,7 +60,7 @@ export function ComparedFutures(props: { comparison: Comparison }) {
               forked={traced(divergence.forked)}
             />
           )}
-          <Row name="Verdict" base={base.verdict} forked={forked.verdict} />
+          <Row name="Scenario verdict" base={base.verdict} forked={forked.verdict} />
           {Object.entries(base.criteria).map(([name, criterion]) => (
             <Row
               key={name}
@@ -111,7 +111,10 @@ function Alerts(props: { comparison: Comparison }) {
         { title: "Alerts in the branch", report: forked },
       ].map(({ title, report }) => (
         <section key={title}>
-          <h3>{title}</h3>
+          <h3>
+            {title}
+            {fired(report).length === 0 && ": none"}
+          </h3>
           <LaneRows items={fired(report)} scale={timeScale([0, end], width)} now={end} go={go} />
         </section>
       ))}
@@ -142,7 +145,7 @@ function judged(criterion: Schema<"Report">["criteria"][string] | undefined): Re
   return (
     <>
       {met !== null && (
-        <span className={met ? styles.better : styles.worse}>{met ? "met" : "not met"}</span>
+        <span className={met ? styles.better : styles.worse}>{met ? "met:" : "not met:"}</span>
       )}{" "}
       {detail}
     </>

@@ -48,7 +48,7 @@ export function LogLines() {
         </button>
         <Sign level={line.level} />
         <span>
-          <b>{line.node}</b> {line.message}
+          <b>{line.node}:</b> {line.message}
         </span>
       </li>
     ));

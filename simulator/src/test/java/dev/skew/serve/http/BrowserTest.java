@@ -28,7 +28,7 @@ class BrowserTest {
     try (RunningServer server = new RunningServer(folder, "")) {
       require(
           server.ask("GET", "/", "", "").body().contains("id=\"root\""),
-          "this is built without the page");
+          "the build does not include the web UI");
       ProcessBuilder builder =
           new ProcessBuilder("node", "test/run.mjs")
               .directory(PAGE.toFile())
@@ -41,14 +41,14 @@ class BrowserTest {
 
       int exitCode = browser.waitFor();
 
-      require(exitCode != NO_BROWSER, "there is no Chromium");
+      require(exitCode != NO_BROWSER, "Chromium was not found");
       assertThat(exitCode).as(said).isZero();
     }
   }
 
   private static void require(boolean isThere, String otherwise) {
     if (!isThere) {
-      String reason = "SKIPPED: nobody has looked at the web page, since " + otherwise;
+      String reason = "SKIPPED: the browser tests did not run because " + otherwise;
       System.err.println(reason);
       assumeTrue(false, reason);
     }
