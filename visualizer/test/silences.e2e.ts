@@ -56,7 +56,7 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   await page.keyboard.press("Escape");
   await page.getByLabel("Matchers").waitFor({ state: "detached" });
 
-  await page.getByText(/firing, .* silenced$/).waitFor();
+  await page.getByText(/firing, \d+ pending; \d+ silenced$/).waitFor();
   await page.getByText("silenced by ada, 5m left").first().waitFor();
   await picture(page, "silences-light");
   await page.emulateMedia({ colorScheme: "dark" });
