@@ -25,8 +25,7 @@ enum Role {
       throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
     if (this == ON_CALL && !script.isOperatorAct()) {
-      throw new Problem(
-          StatusCodes.FORBIDDEN, "only the trainer can inject faults: " + command);
+      throw new Problem(StatusCodes.FORBIDDEN, "only the trainer can inject faults: " + command);
     }
   }
 }

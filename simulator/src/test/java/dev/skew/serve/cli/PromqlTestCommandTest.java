@@ -70,7 +70,7 @@ class PromqlTestCommandTest {
     Answer mode = terminal.type("promql-test", script.toString(), "--mode=4");
 
     assertThat(broken.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(broken.err()).contains("a.test:1: 'eval now 1' is no command");
+    assertThat(broken.err()).contains("a.test:1: 'eval now 1' is not a command");
     assertThat(absent.err()).contains("b.test: no such file");
     assertThat(mode.err()).contains("must be 2 or 3, got 4");
   }

@@ -96,16 +96,17 @@ class QueryCommandTest {
     Path broken = Files.writeString(folder.resolve("b.om"), "up\n");
 
     assertThat(terminal.type("query", "up", "--openmetrics", broken.toString()).err())
-        .contains("b.om:1:3: expected a space and a value behind the series")
+        .contains("b.om:1:3: expected a space and a value after the series")
         .contains("b.om:2:1: the last line must be # EOF");
     assertThat(terminal.type("query", "up", "--openmetrics", "nowhere.om").err())
         .contains("nowhere.om: no such file");
-    assertThat(terminal.type("query", "up").err()).contains("say what to read");
-    assertThat(terminal.type("query", "--openmetrics", dump).err()).contains("name an expression");
+    assertThat(terminal.type("query", "up").err()).contains("no data source");
+    assertThat(terminal.type("query", "--openmetrics", dump).err())
+        .contains("specify either an expression");
     assertThat(terminal.type("query", "up", "--openmetrics", dump, "--time", "noon").err())
-        .contains("'noon' is no time");
+        .contains("'noon' is not a valid time");
     assertThat(terminal.type("query", "up", "--openmetrics", dump, "--end", "5").err())
-        .contains("--start and --end need a --step");
+        .contains("--start and --end require --step");
   }
 
   private String type(String expression, String... options) {

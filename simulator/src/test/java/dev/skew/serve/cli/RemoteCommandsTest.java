@@ -9,6 +9,8 @@ import dev.skew.serve.http.Server;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,7 +93,7 @@ class RemoteCommandsTest {
     Path answers = Files.writeString(folder.resolve("answers.yaml"), "playbooks: 3\n");
 
     Answer told = type("maturity", "--answers", answers.toString());
-    assertThat(told.out()).startsWith("3 of 75 points: ").contains("next point: once it holds for");
+    assertThat(told.out()).startsWith("3 of 75 points: ").contains("next point: reach the level");
 
     assertThat(type("maturity").out()).isEqualTo(told.out());
     assertThat(terminal.type("maturity", "--answers", answers.toString()).out())
@@ -121,10 +123,16 @@ class RemoteCommandsTest {
   }
 
   @Test
-  void aServerThatIsNotThereIsSaidSo() {
-    Answer answer = terminal.type("chaos", "clear", "--server", "http://127.0.0.1:1");
+  void aServerThatIsNotThereIsSaidSo() throws IOException {
+    // Bound but not listening, so connections are refused.
+    try (Socket reserved = new Socket()) {
+      reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+      String url = "http://127.0.0.1:" + reserved.getLocalPort();
 
-    assertThat(answer.err())
-        .isEqualTo("no server answers at http://127.0.0.1:1; start one: skew serve\n");
+      Answer answer = terminal.type("chaos", "clear", "--server", url);
+
+      assertThat(answer.err())
+          .isEqualTo("cannot connect to " + url + "; start a server with skew serve\n");
+    }
   }
 }

@@ -31,7 +31,9 @@ class ReplayCommandTest {
     Answer answer = terminal.type("replay", recording.toString());
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out()).contains("seed 5, trace hash").contains("the same history: 3 check");
+    assertThat(answer.out())
+        .contains("seed 5, trace hash")
+        .contains("replay matches the recording (3 check");
     assertThat(answer.err()).isEmpty();
   }
 
@@ -42,8 +44,9 @@ class ReplayCommandTest {
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out())
-        .contains("ANOTHER HISTORY: 1 checkpoint equal, then recorded 0000000500000002")
-        .contains("at 0:02.000, replayed 00000005");
+        .contains("replay diverged at 0:02.000: expected hash 0000000500000002")
+        .contains(", got 00000005")
+        .contains("(1 checkpoint verified)");
   }
 
   @Test
@@ -75,7 +78,7 @@ class ReplayCommandTest {
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(answer.out())
         .contains("trace hash 0000000500000002")
-        .contains("2 checkpoints equal");
+        .contains("matches the recording (2 checkpoints verified)");
   }
 
   @Test
@@ -86,8 +89,10 @@ class ReplayCommandTest {
     Answer answer = terminal.type("replay", recording.toString());
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.err()).contains("not whole").contains("replayed up to 0:02.000");
-    assertThat(answer.out()).contains("2 checkpoints equal");
+    assertThat(answer.err())
+        .contains("incomplete recording")
+        .contains("replayed up to its last checkpoint at 0:02.000");
+    assertThat(answer.out()).contains("matches the recording (2 checkpoints verified)");
   }
 
   @Test
@@ -111,7 +116,7 @@ class ReplayCommandTest {
     Answer answer = terminal.type("replay", recording.toString());
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(answer.err()).contains("made by version 0.9.0, replayed by version 1.2.3");
+    assertThat(answer.err()).contains("recorded by version 0.9.0, replayed by version 1.2.3");
   }
 
   @Test

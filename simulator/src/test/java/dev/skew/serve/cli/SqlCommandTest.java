@@ -96,7 +96,7 @@ class SqlCommandTest {
 
     assertThat(answer.out()).as(answer.err()).contains("etcd-1").endsWith("2 rows\n");
     assertThat(terminal.type("sql", "SELECT 1", "--recording", recording, "--seed", "1").err())
-        .contains("--seed goes with --scenario");
+        .contains("--seed requires --scenario");
   }
 
   @Test
@@ -112,14 +112,13 @@ class SqlCommandTest {
 
   @Test
   void whatCannotBeAnsweredIsBadInput() {
-    assertBad(sql("SELECT * FROM nodes"), "1:15: there is no table nodes; there are conflicts,");
-    assertBad(sql("SELECT 1", "--at", "1h"), "--at must lie after 0s and not after 20s");
-    assertBad(sql(" "), "there is no question; try SHOW TABLES");
+    assertBad(sql("SELECT * FROM nodes"), "1:15: unknown table nodes; expected one of conflicts,");
+    assertBad(sql("SELECT 1", "--at", "1h"), "--at must be greater than 0s and at most 20s");
+    assertBad(sql(" "), "the query is empty; try SHOW TABLES");
     assertBad(sql("SELECT 1", "--export", "rows.txt"), "--export must end in .parquet or .csv");
     assertBad(
-        sql("SELECT 1", "--export", folder.resolve("none/rows.csv").toString()),
-        "cannot be written");
-    assertBad(terminal.type("sql", "SELECT 1"), "say which run: --scenario FILE");
+        sql("SELECT 1", "--export", folder.resolve("none/rows.csv").toString()), "cannot write");
+    assertBad(terminal.type("sql", "SELECT 1"), "no run specified; use --scenario FILE");
   }
 
   private static void assertBad(Answer answer, String problem) {

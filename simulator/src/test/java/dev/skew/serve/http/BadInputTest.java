@@ -55,41 +55,42 @@ class BadInputTest {
         "/api/sandboxes     | {\"scenario\":                            | end-of-input",
         "/api/sandboxes     | [1]                                       | must be an object",
         "/api/sandboxes     | null                                      | must be a JSON object",
-        "/api/sandboxes     | {} {}                                     | more after its end",
+        "/api/sandboxes     | {} {}                                     | unexpected content",
         "/api/sandboxes     | {\"scenari\": 1}                          | unknown field 'scenari'",
-        "/api/sandboxes     | {\"scenario\": \"x\", \"seed\": 1.5}      | seed: must be a whole"
-            + " number",
+        "/api/sandboxes     | {\"scenario\": \"x\", \"seed\": 1.5}      | seed: must be an integer",
         "/api/sandboxes     | {\"scenario\": \"x\", \"drill\": \"no!\"} | drill: must be true or"
             + " false",
         "/api/sandboxes     | {\"scenario\": \"truth-crisi\"}           | did you mean"
             + " truth-crisis",
-        "/api/sandboxes     | {\"scenario\": \"../../etc/passwd\"}      | no scenario",
-        "/api/sandboxes     | {\"scenario\": {\"name\": 5}}             | cannot be read",
-        "/api/sandboxes     | {\"scenario\": \"x\", \"speed\": \"NaN\"} | no scenario",
+        "/api/sandboxes     | {\"scenario\": \"../docs/answers\"}       | unknown scenario",
+        "/api/sandboxes     | {\"scenario\": {\"name\": 5}}             | invalid scenario",
+        "/api/sandboxes     | {\"scenario\": \"x\", \"speed\": \"NaN\"} | unknown scenario",
         "/api/recordings    | {}                                        | no recording",
-        "/api/recordings?rush=perhaps | {}                              | rush is true or false",
+        "/api/recordings?rush=perhaps | {} | rush must be true or false",
         "{}/clock           | {\"speed\": NaN}                          | NaN",
-        "{}/clock           | {\"speed\": 1e309}                        | speed must lie in (0,"
-            + " 1000000]",
-        "{}/clock           | {\"speed\": -1}                           | speed must lie in (0,"
-            + " 1000000]",
-        "{}/clock           | {\"action\": \"fly\"}                     | action is pause, resume",
-        "{}/clock           | {\"action\": \"run-until\"}               | until is missing",
-        "{}/clock           | {\"action\": \"run-until\", \"until\": \"365d\"} | and the end, 600"
+        "{}/clock           | {\"speed\": 1e309}                        | speed must be greater"
+            + " than 0 and at most 1000000",
+        "{}/clock           | {\"speed\": -1}                           | speed must be greater"
+            + " than 0 and at most 1000000",
+        "{}/clock           | {\"action\": \"fly\"}                     | action must be pause,"
+            + " resume",
+        "{}/clock           | {\"action\": \"run-until\"}               | until is required",
+        "{}/clock           | {\"action\": \"run-until\", \"until\": \"365d\"} | and the end (600"
             + " s",
         "{}/clock           | {\"action\": \"step\", \"by\": \"99999d\"} | longer than 73 years",
-        "{}/commands        | {}                                        | command is missing",
-        "{}/commands        | {\"command\": \"rm -rf /\"}               | there is no command rm",
-        "{}/sql             | {\"query\": \"SELECT * FROM read_text('/etc/passwd')\"} | out of"
-            + " reach",
-        "{}/sql             | {\"query\": \"DROP TABLE events\"}        | only questions",
-        "{}/silences        | {\"matchers\": [null]}                    | matchers is missing",
+        "{}/commands        | {}                                        | command is required",
+        "{}/commands        | {\"command\": \"rm notes\"}               | unknown command"
+            + " \\\"rm",
+        "{}/sql             | {\"query\": \"SELECT * FROM read_text('pom.xml')\"} | file and"
+            + " network access is disabled",
+        "{}/sql             | {\"query\": \"DROP TABLE events\"}        | only read-only",
+        "{}/silences        | {\"matchers\": [null]}                    | matchers is required",
         "{}/silences        | {\"matchers\": [{\"name\": \"a\", \"value\": \"(\", \"isRegex\":"
             + " true}]} | regexp",
         "{}/silences        | {\"matchers\": [{\"name\": \"team\", \"value\": \"data\","
-            + " \"isEqual\": false}]} | none of the labels",
+            + " \"isEqual\": false}]} | must not match the empty string",
         "{}/silences        | {\"matchers\": [{\"name\": \"team\", \"value\": \"data\"}],"
-            + " \"duration\": \"0s\"} | longer than nothing",
+            + " \"duration\": \"0s\"} | greater than zero",
         "{}/silences        | {\"matchers\": [{\"name\": \"team\", \"value\": \"data\"}],"
             + " \"delay\": \"soon\"} | delay: must be a duration",
       })
@@ -103,9 +104,9 @@ class BadInputTest {
   @ParameterizedTest
   @CsvSource({
     "GET, /api/sandboxes/zzzzzzzzzz, 404",
-    "GET, /api/sandboxes/..%2f..%2fetc, 404",
-    "GET, /api/%2e%2e/%2e%2e/etc/passwd, 404",
-    "GET, /api/../../etc/passwd, 404",
+    "GET, /api/sandboxes/..%2f..%2fdocs, 404",
+    "GET, /api/%2e%2e/%2e%2e/pom.xml, 404",
+    "GET, /api/../../pom.xml, 404",
     "GET, //api//sandboxes, 404",
     "GET, /api%2fsandboxes, 404",
     "GET, /api/%00, 404",

@@ -15,7 +15,7 @@ class CommandRateTest {
       rate.count("one");
     }
 
-    assertThatThrownBy(() -> rate.count("one")).hasMessageContaining("20 commands in 10 seconds");
+    assertThatThrownBy(() -> rate.count("one")).hasMessageContaining("20 commands per 10 seconds");
     rate.count("another");
     nanos.set(10_000_000_000L);
     rate.count("one");

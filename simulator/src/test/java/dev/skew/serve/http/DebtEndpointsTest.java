@@ -68,19 +68,19 @@ class DebtEndpointsTest {
   @Test
   void badOrdersAreAnsweredWithWhatWouldBeRight() {
     assertThat(begin(Map.of("decision", "carts-last-write-win")).get("detail").asText())
-        .isEqualTo("no decision 'carts-last-write-win'; did you mean carts-last-write-wins?");
-    assertThat(begin(Map.of()).get("detail").asText()).startsWith("decision is missing");
+        .isEqualTo("unknown decision 'carts-last-write-win'; did you mean carts-last-write-wins?");
+    assertThat(begin(Map.of()).get("detail").asText()).startsWith("decision is required");
     assertThat(begin(Map.of("decision", "a:\n- b")).get("problems").toString())
-        .contains("needs scenario");
+        .contains("missing key scenario");
     assertThat(
             begin(Map.of("decision", "carts-last-write-wins", "scenario", "truth-crisis"))
                 .get("problems")
                 .toString())
-        .contains("is what the decision changes, but is not there");
+        .contains("is changed by the decision but not set in the scenario");
     assertThat(
             begin(Map.of("decision", "carts-last-write-wins", "lastSeed", 1))
                 .get("detail")
                 .asText())
-        .contains("an interval needs 2");
+        .contains("expected 2 to ");
   }
 }

@@ -81,7 +81,7 @@ class DrillEndpointsTest {
   void medalsAreForTheTrainerUntilTheDrillIsOver() {
     HttpResponse<String> early = server.ask("GET", sandbox + "/drill/score", "", "");
     assertThat(early.statusCode()).isEqualTo(403);
-    assertThat(early.body()).contains("when it is over");
+    assertThat(early.body()).contains("until the drill ends");
     server.runTo(sandbox, 90, trainer);
 
     assertThat(server.get(sandbox + "/drill/score").get("medal").asText()).isEqualTo("fail");
@@ -125,22 +125,22 @@ class DrillEndpointsTest {
   @Test
   void whatNobodyUnderstandsIsNoClaimAndTheDrillGoesOn() {
     assertThat(type("claim partition etcd-9").get("err").asText())
-        .startsWith("no node etcd-9; did you mean etcd-");
+        .startsWith("unknown node \"etcd-9\"; did you mean etcd-");
     assertThat(say("/drill/claim", Map.of("claim", "partitoin")).get("detail").asText())
         .endsWith("did you mean partition?");
     assertThat(say("/drill/claim", Map.of("claim", "x,".repeat(9_000))).get("detail").asText())
-        .contains("may have 4096 characters");
+        .contains("is limited to 4096 characters");
     assertThat(say("/drill/claim", Map.of("claim", "\u001b[2J")).get("detail").asText())
         .contains("control characters");
     assertThat(say("/drill/claim", Map.of("who", "<b>", "claim", "nothing")).get("detail").asText())
-        .startsWith("who must be a name");
+        .startsWith("who must be 1 to 40");
     server.runTo(sandbox, 90, trainer);
 
     HttpResponse<String> late =
         server.ask("POST", sandbox + "/drill/claim", "{\"claim\": \"nothing\"}", "");
     assertThat(late.statusCode()).isEqualTo(409);
-    assertThat(late.body()).contains("the drill is over");
-    assertThat(type("claim nothing").get("err").asText()).startsWith("the drill is over");
+    assertThat(late.body()).contains("the drill has ended");
+    assertThat(type("claim nothing").get("err").asText()).startsWith("the drill has ended");
     assertThat(score().get("claims")).isEmpty();
   }
 }

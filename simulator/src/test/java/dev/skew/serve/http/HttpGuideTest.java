@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The requests in the HTTP guide and docs/http.md work, and every setting is
- * explained; run with {@code -Dupdate=true} to regenerate the table of settings.
+ * The requests in the HTTP guide and docs/http.md work, and every setting is explained; run with
+ * {@code -Dupdate=true} to regenerate the table of settings.
  */
 class HttpGuideTest {
 

@@ -69,7 +69,7 @@ class JournalOutageTest {
     assertThat(readiness).isEqualTo(503);
     assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503);
     assertThat(refused.headers().firstValue("Content-Type")).hasValue("application/problem+json");
-    assertThat(refused.body()).contains("ask again, a command under the same id");
+    assertThat(refused.body()).contains("retry, using the same id for a command");
     Poll.until(() -> server.ask("GET", "/readyz", "", "").statusCode() == 200);
     Poll.until(() -> command(server, sandbox, "during").statusCode() != 503);
     HttpResponse<String> again = command(server, sandbox, "during");

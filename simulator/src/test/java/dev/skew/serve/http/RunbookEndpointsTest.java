@@ -51,9 +51,10 @@ class RunbookEndpointsTest {
 
       HttpResponse<String> missing = server.ask("POST", own + "/steps/3", "", drill.onCall());
       assertThat(missing.statusCode()).isEqualTo(404);
-      assertThat(missing.body()).contains("own has steps 1 to 2, and 0 begins anew; got 3");
+      assertThat(missing.body())
+          .contains("own: step must be 1 to 2, or 0 to reset progress, got 3");
       assertThat(server.ask("GET", own + "n", "", drill.onCall()).body())
-          .contains("no runbook 'ownn'; did you mean own?");
+          .contains("unknown runbook 'ownn'; did you mean own?");
     }
   }
 
@@ -68,6 +69,7 @@ class RunbookEndpointsTest {
 
     assertThatThrownBy(() -> RunbookFolder.read(folder.toString()))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("own.yml:4:22: steps[0].run: cannot be typed: there is no command");
+        .hasMessageContaining(
+            "own.yml:4:22: steps[0].run: is not a valid shell command: unknown command");
   }
 }

@@ -46,10 +46,10 @@ class SandboxLimitsTest {
       assertThat(server.get(sandbox + "/report").path("events").asLong()).isPositive();
       // Both do not fit, so the first is unloaded and recovered.
       runToLimit(server);
-      assertThat(server.get(sandbox)).isEqualTo(paused);
+      assertThat(recovered(server, sandbox)).isEqualTo(paused);
     }
     try (RunningServer server = new RunningServer(folder, SMALL)) {
-      assertThat(server.get(sandbox)).isEqualTo(paused);
+      assertThat(recovered(server, sandbox)).isEqualTo(paused);
     }
     try (RunningServer server = new RunningServer(folder, "limits.sandbox-memory = 2MiB")) {
       assertThat(server.get("/api/sandboxes").at("/sandboxes/0/unreadable").asText())
@@ -57,10 +57,17 @@ class SandboxLimitsTest {
       assertThat(server.ask("GET", "/readyz", "", "").statusCode()).isEqualTo(200);
     }
     try (RunningServer server = new RunningServer(folder, "")) {
+      recovered(server, sandbox);
       server.runTo(sandbox, paused.path("virtualSeconds").asInt() + 2, "");
       assertThat(server.get(sandbox).has("limit")).isFalse();
       assertThat(server.get(sandbox).has("divergence")).isFalse();
     }
+  }
+
+  /** On a busy machine, recovery takes longer than one request waits. */
+  private static JsonNode recovered(RunningServer server, String sandbox) {
+    Poll.until(() -> server.ask("GET", sandbox, "", "").statusCode() != 503);
+    return server.get(sandbox);
   }
 
   private static String runToLimit(RunningServer server) throws IOException {

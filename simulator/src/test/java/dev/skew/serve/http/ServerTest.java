@@ -182,7 +182,7 @@ class ServerTest {
     JsonNode result = server.get(search).get("result");
     assertThat(result.get("runs").asInt()).isBetween(1, 9_999);
     assertThat(result.at("/findings/0/silent/0/reason").asText())
-        .startsWith("there is no series of http_client_requests_duration_seconds_bucket");
+        .startsWith("no series match http_client_requests_duration_seconds_bucket");
   }
 
   @Test

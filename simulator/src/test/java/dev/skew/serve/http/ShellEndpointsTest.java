@@ -87,7 +87,7 @@ class ShellEndpointsTest {
   void onCallMayOperateButNotInjectFaults() {
     assertThat(type("kubectl cordon etcd-4").get("exitCode").asInt()).isZero();
     assertThat(type("chaos node crash --nodes etcd-1").get("err").asText())
-        .contains("only the trainer may break things");
+        .contains("only the trainer can inject faults");
   }
 
   @Test
@@ -111,7 +111,8 @@ class ShellEndpointsTest {
             .join();
 
     socket.sendText("runbook conflicts done 3", true).join();
-    assertThat(answer(frames).get("out").asText()).contains("[x]  3  Review the policy");
+    assertThat(answer(frames).get("out").asText())
+        .contains("[x]  3  Review the conflict resolution policy");
     socket.sendText("ssh etcd-0", true).join();
     assertThat(answer(frames).get("prompt").asText()).isEqualTo("oncall@etcd-0:~$ ");
     socket.sendText("date +%Y", true).join();

@@ -32,7 +32,8 @@ class TeamEndpointsTest {
     try (RunningServer server = new RunningServer(folder, "")) {
       JsonNode clocks = server.get("/api/maturity").get("items").get(0);
       assertThat(clocks.get("source").asText()).isEqualTo("measured");
-      assertThat(clocks.get("evidence").asText()).isEqualTo("wrong clocks found in drills: 1 of 1");
+      assertThat(clocks.get("evidence").asText())
+          .isEqualTo("clock faults diagnosed in drills: 1 of 1");
 
       JsonNode trend = server.get("/api/trends/standup?scenario=wrong-clock");
       assertThat(trend.get("runs").findValuesAsText("verdict"))
@@ -61,7 +62,7 @@ class TeamEndpointsTest {
       assertThat(server.ask("PUT", "/api/maturity/answers", "{\"playboks\": 3}", "").body())
           .contains("did you mean playbooks?");
       assertThat(server.get("/api/trends/standup?scenario=truth-crysis").get("detail").asText())
-          .isEqualTo("no run of 'truth-crysis' has ended; did you mean truth-crisis?");
+          .isEqualTo("no finished runs of scenario 'truth-crysis'; did you mean truth-crisis?");
       assertThat(server.get("/api/trends/pillars").get("detail").asText()).contains("truth-audit");
       assertThat(server.get("/api/trends/standup").get("detail").asText()).contains("scenario is");
     }

@@ -63,7 +63,9 @@ class TuningEndpointsTest {
     JsonNode told = server.awaitJob(tuning);
 
     assertThat(told.get("done").asInt()).isEqualTo(8);
-    assertThat(told.at("/result/rules/0/silence/reason").asText()).startsWith("waits for 5m");
+    assertThat(told.at("/result/rules/0/silence/reason").asText())
+        .startsWith("still pending")
+        .endsWith("(for: 5m)");
     assertThat(told.at("/result/rules/0/advice/after/faults/clock-skew/found").asInt())
         .isEqualTo(4);
     assertThat(told.at("/result/required/0/met").asBoolean(true)).isFalse();
@@ -104,20 +106,20 @@ class TuningEndpointsTest {
 
     assertThat(told.get("over").asBoolean()).isTrue();
     assertThat(told.get("done").asInt()).isLessThan(1000);
-    assertThat(told.get("problem").asText()).isEqualTo("it was cancelled");
+    assertThat(told.get("problem").asText()).isEqualTo("the job was canceled");
   }
 
   @Test
   void badOrdersAreAnsweredWithWhatWouldBeRight() {
     assertThat(begin(Map.of("rules", "groups: []")).get("problems").toString())
-        .contains("has no alert");
+        .contains("no alerting rules");
     assertThat(begin(Map.of("lastSeed", 1)).get("detail").asText()).contains("2 to 1000");
     assertThat(begin(Map.of("require", "luck>=1")).get("detail").asText())
-        .contains("there is no luck to require");
+        .contains("unknown measure 'luck'");
     assertThat(
             begin(Map.of("scenario", SCENARIO.replaceAll("(?s)timeline:.*", "")))
                 .get("detail")
                 .asText())
-        .contains("has no fault in its timeline");
+        .contains("has no faults to detect");
   }
 }

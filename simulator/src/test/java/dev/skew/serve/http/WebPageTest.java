@@ -35,7 +35,8 @@ class WebPageTest {
 
   @Test
   void everyAddressOfThePageGetsADocumentThatLoadsNothingFromElsewhere() {
-    for (String path : List.of("/", "/scenarios", "/editor", "/team", "/sandboxes/k3v9m2x7qa/truth?at=5")) {
+    for (String path :
+        List.of("/", "/scenarios", "/editor", "/team", "/sandboxes/k3v9m2x7qa/truth?at=5")) {
       HttpResponse<String> answer = get(path);
 
       assertThat(answer.statusCode()).as(path).isEqualTo(200);

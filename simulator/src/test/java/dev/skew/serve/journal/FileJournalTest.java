@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,11 +29,13 @@ class FileJournalTest extends JournalContract {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
-  void aFolderThatNobodyCanWriteIsNamed() {
-    assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(Path.of("/proc"))))
+  void aJournalThatCannotBeWrittenIsNamed() throws IOException {
+    // Unlike permissions, a directory in the file's place also stops root.
+    Path file = Files.createDirectory(folder.resolve("journal.db"));
+
+    assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(folder)))
         .isInstanceOf(JournalException.class)
-        .hasMessage("/proc/journal.db: cannot be written; name a folder where it can be");
+        .hasMessage(file + ": not writable; choose a writable directory with --data");
   }
 
   @Test
@@ -44,7 +44,8 @@ class FileJournalTest extends JournalContract {
 
     assertThatThrownBy(() -> JournalSchema.prepare(JournalSettings.file(folder)))
         .isInstanceOf(JournalException.class)
-        .hasMessage(file + ": is not a database; move it away, or name another folder");
+        .hasMessage(
+            file + ": not a SQLite database; move the file or use a different --data directory");
     assertThat(file).content().startsWith("Dear diary");
   }
 
@@ -74,7 +75,7 @@ class FileJournalTest extends JournalContract {
 
     assertThatThrownBy(journal::claim)
         .isInstanceOf(JournalException.class)
-        .hasMessageContaining("another server uses it");
+        .hasMessageContaining("in use by another server");
     claim.close();
     journal.claim().close();
   }

@@ -118,7 +118,7 @@ abstract class JournalContract {
 
     assertThatThrownBy(() -> JournalSchema.prepare(settings))
         .isInstanceOf(JournalException.class)
-        .hasMessageStartingWith(settings + ": was made by a newer Skew (version 7 of the tables");
+        .hasMessageStartingWith(settings + ": created by a newer Skew (schema version 7;");
   }
 
   static void execute(JournalSettings settings, String statement) throws SQLException {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,12 +33,12 @@ class JournalSettingsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "folder = /var/lib/skew | not configured: skew.journal.kind",
-        "kind = postgresql, user = a | not configured: skew.journal.url, skew.journal.password",
+        "folder = /var/lib/skew | missing settings: skew.journal.kind",
+        "kind = postgresql, user = a | missing settings: skew.journal.url, skew.journal.password",
         "kind = mysql | skew.journal.kind: must be file or postgresql, got \"mysql\"",
         "kind = postgresql, url = \"jdbc:mysql://a:b@c/d\", user = a, password = b"
-            + "| the journal's url must look like jdbc:postgresql://host:5432/database",
-        "kind = file, folder = [a]| wrongly configured: String: 1: skew.journal.folder has type"
+            + "| skew.journal.url must have the form jdbc:postgresql://host:5432/database",
+        "kind = file, folder = [a]| invalid configuration: String: 1: skew.journal.folder has type"
             + " LIST rather than STRING"
       })
   void saysWhatIsWrongWithASection(String section, String message) {
@@ -45,14 +48,17 @@ class JournalSettingsTest {
   }
 
   @Test
-  void aServerThatIsNotThereIsNamedWithItsPort() throws JournalException {
-    JournalSettings settings =
-        JournalSettings.postgres("jdbc:postgresql://127.0.0.1:1/skew", "skew", "s3cret");
+  void aServerThatIsNotThereIsNamedWithItsPort() throws JournalException, IOException {
+    // Bound but not listening, so connections are refused.
+    try (Socket reserved = new Socket()) {
+      reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+      String place = "postgresql://127.0.0.1:" + reserved.getLocalPort() + "/skew";
+      JournalSettings settings = JournalSettings.postgres("jdbc:" + place, "skew", "s3cret");
 
-    assertThatThrownBy(() -> JournalSchema.prepare(settings))
-        .isInstanceOf(JournalException.class)
-        .hasMessage(
-            "postgresql://127.0.0.1:1/skew: cannot be reached; is PostgreSQL running there?");
+      assertThatThrownBy(() -> JournalSchema.prepare(settings))
+          .isInstanceOf(JournalException.class)
+          .hasMessage(place + ": cannot connect; check that PostgreSQL is running and reachable");
+    }
   }
 
   private static JournalSettings read(String section) throws JournalException {

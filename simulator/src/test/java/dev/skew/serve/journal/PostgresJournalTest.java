@@ -77,7 +77,7 @@ class PostgresJournalTest extends JournalContract {
                     JournalSettings.postgres(server().url("postgres"), "skew", "wr0ng")))
         .isInstanceOf(JournalException.class)
         .hasMessage(
-            "postgresql://%s/postgres: refuses the password of user skew"
+            "postgresql://%s/postgres: password authentication failed for user skew"
                 .formatted(server().address()));
   }
 
@@ -86,7 +86,7 @@ class PostgresJournalTest extends JournalContract {
     assertThatThrownBy(() -> JournalSchema.prepare(server().database("nowhere")))
         .isInstanceOf(JournalException.class)
         .hasMessage(
-            "postgresql://%s/nowhere: there is no such database; create it first"
+            "postgresql://%s/nowhere: the database does not exist; create it first"
                 .formatted(server().address()));
   }
 }

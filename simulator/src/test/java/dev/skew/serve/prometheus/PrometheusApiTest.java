@@ -67,8 +67,8 @@ class PrometheusApiTest {
     assertThat(sandbox.text("GET metadata?metric=up"))
         .isEqualTo(
             success(
-                "{\"up\":[{\"type\":\"gauge\",\"help\":\"Whether the last scrape of the target was"
-                    + " answered.\",\"unit\":\"\"}]}"));
+                "{\"up\":[{\"type\":\"gauge\",\"help\":\"Whether the last scrape of the target"
+                    + " succeeded.\",\"unit\":\"\"}]}"));
   }
 
   @ParameterizedTest
@@ -109,16 +109,17 @@ class PrometheusApiTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "upp | there is no metric upp; did you mean up? (1:1)",
-        "up{job='sql'} | no up has job=\"sql\"; there are etcd, node (1:1)",
-        "sum(up) > 9 | no value is > 9: it is 5 (1:1)",
-        "sum(up{job='etcd'} > 1) > 9 | no value is > 1: they go from 0 to 1 (1:5)",
-        "up{job='etcd'} * up{job='node'} | no series on the left of * has a partner: they differ in"
+        "upp | unknown metric upp; did you mean up? (1:1)",
+        "up{job='sql'} | no series of up matches job=\"sql\"; existing values: etcd, node (1:1)",
+        "sum(up) > 9 | no value is > 9: the value is 5 (1:1)",
+        "sum(up{job='etcd'} > 1) > 9 | no value is > 1: values range from 0 to 1 (1:5)",
+        "up{job='etcd'} * up{job='node'} | no series on the left of * has a match on the right:"
+            + " the labels differ in"
             + " instance (etcd-0:2379 and etcd-0:9100), job (etcd and node); try on (region) (1:1)",
-        "up unless up | all that is on the left of unless is on the right as well (1:1)",
-        "rate(up[1s]) | there are too few samples in the window of rate (1:1)",
-        "up - up / up | divides before it subtracts: a - b / a is a - (b / a); better: (up - up) /"
-            + " up (1:1)",
+        "up unless up | every series on the left of unless has a match on the right (1:1)",
+        "rate(up[1s]) | too few samples in the range of rate (1:1)",
+        "up - up / up | division binds tighter than subtraction: a - b / a means a - (b / a);"
+            + " better: (up - up) / up (1:1)",
       })
   void queriesThatCannotMeanWhatTheySayAreExplained(String query, String info) {
     String encoded = URLEncoder.encode(query, StandardCharsets.UTF_8);

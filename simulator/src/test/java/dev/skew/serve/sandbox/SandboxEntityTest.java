@@ -174,7 +174,7 @@ class SandboxEntityTest {
   @Test
   void refusesWithReasons() {
     assertThatThrownBy(() -> look(start("c"), World::nowNanos))
-        .hasMessageContaining("no sandbox c");
+        .hasMessageContaining("unknown sandbox c");
 
     ActorRef<Command> sandbox = start("d");
     ask(
@@ -191,8 +191,8 @@ class SandboxEntityTest {
         .hasMessageContaining("already");
     act(sandbox, "one", "chaos network heal");
     assertThatThrownBy(() -> act(sandbox, "one", "chaos clear"))
-        .hasMessageContaining("another command was given under the id one");
+        .hasMessageContaining("a different command already has the id one");
     runTo(sandbox, 600);
-    assertThatThrownBy(() -> act(sandbox, "two", "chaos clear")).hasMessageContaining("is over");
+    assertThatThrownBy(() -> act(sandbox, "two", "chaos clear")).hasMessageContaining("has ended");
   }
 }

@@ -57,6 +57,6 @@ class JobsTest {
 
     assertThatThrownBy(() -> jobs.ask(key, Question::new).toCompletableFuture().join())
         .hasCauseInstanceOf(SandboxException.class)
-        .hasMessageContaining("there is no job 2");
+        .hasMessageContaining("unknown job 2");
   }
 }
