@@ -71,7 +71,7 @@ class DrillTest {
   void whoeverDoesNothingFails() {
     assertThat(score(CUT, "").faults())
         .extracting(OfFault::detection)
-        .allSatisfy(mark -> assertThat(mark.evidence()).isEqualTo("nobody found it"));
+        .allSatisfy(mark -> assertThat(mark.evidence()).isEqualTo("not detected"));
   }
 
   /** The partition is over after half a minute; who takes no writes then is not well. */
@@ -180,9 +180,9 @@ class DrillTest {
         .extracting(Hints.Hint::text)
         .satisfiesExactly(
             where -> assertThat(where).contains("endpoint status"),
-            what -> assertThat(what).isEqualTo("it is: partition"),
-            nodes -> assertThat(nodes).isEqualTo("it is at etcd-3, etcd-4"),
-            end -> assertThat(end).isEqualTo("there is nothing more to be told"));
+            what -> assertThat(what).isEqualTo("fault class: partition"),
+            nodes -> assertThat(nodes).isEqualTo("affected nodes: etcd-3, etcd-4"),
+            end -> assertThat(end).isEqualTo("no more hints are available"));
   }
 
   @Test
@@ -195,10 +195,10 @@ class DrillTest {
             wrong ->
                 assertThat(wrong.problems())
                     .satisfiesExactly(
-                        instant -> assertThat(instant).startsWith("script:1: a line begins"),
-                        node -> assertThat(node).contains("no node etcd-9; did you mean etcd-"),
+                        instant -> assertThat(instant).startsWith("script:1: expected a time"),
+                        node -> assertThat(node).contains("unknown node \"etcd-9\"; did you mean etcd-"),
                         fault -> assertThat(fault).endsWith("did you mean partition?"),
-                        late -> assertThat(late).contains("the run ends at 3m"),
+                        late -> assertThat(late).contains("before the end of the run (3m)"),
                         act -> assertThat(act).endsWith("did you mean heal?")));
   }
 

@@ -56,7 +56,7 @@ class ShippedDrillsTest {
   void everyDrillCanBeWonAndIsNotWonByItself() throws Exception {
     String rows = drills().parallelStream().map(ShippedDrillsTest::row).collect(joining());
     String table =
-        "| drill | seed | the runbook | nobody | restarting everything |\n"
+        "| Drill | Seed | Script | No response | Restarting everything |\n"
             + "| --- | --- | --- | --- | --- |\n"
             + rows;
     String page = Files.readString(PAGE);
@@ -134,7 +134,7 @@ class ShippedDrillsTest {
     List<String> worst =
         score.earned().stream()
             .filter(each -> each.mark().medal() == score.medal())
-            .map(Score.Earned::what)
+            .map(Score.Earned::label)
             .distinct()
             .toList();
     return score.medal() == Medal.GOLD

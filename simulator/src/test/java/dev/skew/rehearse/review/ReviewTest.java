@@ -60,7 +60,7 @@ class ReviewTest {
         .filteredOn(moment -> moment.source() == Source.SAID)
         .extracting(Review.Moment::text)
         .first()
-        .isEqualTo("ada: claim partition etcd-3,etcd-4, which is right");
+        .isEqualTo("ada: claim partition etcd-3,etcd-4 (correct)");
     assertThat(review.signs().get(0).alert()).startsWith("MessageLossElevated");
   }
 
@@ -75,14 +75,17 @@ class ReviewTest {
         .contains(tuple("mending clock-skew", Medal.GOLD, Medal.FAIL));
   }
 
-  @Test
+@Test void jsonKeepsItsValuesWhereReportsShowLabels() { assertThat(ReviewJson.of(review)).contains("\"mending clock-skew\"", "\"truth\"", "\"said\"", "\"done\"");
+assertThat(ReviewMarkdown.of(review)).contains("resolution of clock-skew: fail instead of gold", "| scenario |", "| trainee |"); }
+
+@Test
   void aPageNeedsNothingFromElsewhere() {
     String page = ReviewPage.of(review);
 
-    assertThat(page).contains("After cut-off", "finding partition", "instead of");
+    assertThat(page).contains("Debrief of cut-off", "detection of partition", "instead of");
     assertThat(page).doesNotContain("src=", "href=", "url(");
     assertThat(ReviewMarkdown.of(review))
-        .startsWith("# After cut-off: ")
-        .contains("| 1:30 | done |");
+        .startsWith("# Debrief of cut-off: ")
+        .contains("| 1:30 | action |");
   }
 }

@@ -124,7 +124,7 @@ class ChecklistsTest {
     assertThat(desk.type("runbook own done 7").err())
         .isEqualTo("runbook: own has steps 1 to 6, got 7\n");
     assertThat(desk.type("runbook onw").err())
-        .isEqualTo("runbook: there is none on onw; did you mean own?\n");
+        .isEqualTo("runbook: unknown runbook \"onw\"; did you mean own?\n");
   }
 
   @Test
@@ -140,7 +140,7 @@ class ChecklistsTest {
       other.type("echo count");
 
       assertThat(other.type("runbook own").out())
-          .contains("sql: must answer with the date since when it is so, got 5");
+          .contains("sql: the query must return the timestamp at which the condition became true," + " got 5");
     }
   }
 }

@@ -47,15 +47,15 @@ class ScriptReaderTest {
       delimiter = '~',
       quoteCharacter = '`',
       value = {
-        "echo 'a            ~ the quote ' at character 6 is never closed",
-        "echo \"a           ~ the quote \" at character 6 is never closed",
-        "date > file        ~ no redirection with >",
-        "move-leader <id>   ~ <id> stands for a value",
-        "echo $(date)       ~ with $(...); run the command first",
-        "sleep 1 &          ~ nothing in the background",
-        "date &&            ~ a command is missing at the end",
-        "| grep a           ~ a command is missing before |",
-        "date |             ~ a command is missing after |",
+        "echo 'a            ~ unterminated quote ' at character 6",
+        "echo \"a           ~ unterminated quote \" at character 6",
+        "date > file        ~ redirection with > is not supported",
+        "move-leader <id>   ~ <id> is a placeholder",
+        "echo $(date)       ~ with $(...) is not supported; run the command first",
+        "sleep 1 &          ~ background jobs (&) are not supported",
+        "date &&            ~ missing command at the end",
+        "| grep a           ~ missing command before |",
+        "date |             ~ missing command after |",
       })
   void whatIsNotThereIsRefusedByName(String line, String reason) {
     assertThatThrownBy(() -> ScriptReader.read(line))

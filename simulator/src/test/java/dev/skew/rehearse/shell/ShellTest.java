@@ -120,7 +120,7 @@ class ShellTest {
               if (failure != null) {
                 assertThat(answer.text()).contains(failure);
               }
-              assertThat(answer.text()).doesNotContain("not found", "unknown", "usage", "knows");
+              assertThat(answer.text()).doesNotContain("not found", "unknown", "usage", "expected one of", "support");
             });
   }
 
@@ -279,8 +279,8 @@ class ShellTest {
 
   @Test
   void theManualOpensThePageOfAnAlert() {
-    assertThat(type("man ClockSkewHigh")).isEqualTo(type("man clocks")).startsWith("Wrong clocks");
-    assertThat(type("man operations")).doesNotContain("./skew", "](", "```");
+    assertThat(type("man ClockSkewHigh")).isEqualTo(type("man clocks")).startsWith("Clock skew");
+    assertThat(type("man operations")).doesNotContain("skew shell --scenario", "](", "```");
     assertThat(type("man ClockSkewHihg")).contains("did you mean ClockSkewHigh?");
   }
 
@@ -316,7 +316,7 @@ class ShellTest {
 
   @Test
   void noLineIsTooMuch() {
-    assertThat(type("A='sh -c \"$A\"'; sh -c \"$A\"")).contains("runs itself again");
+    assertThat(type("A='sh -c \"$A\"'; sh -c \"$A\"")).contains("nesting depth exceeded");
     assertThat(type("A=aaaa;" + "A=$A$A;".repeat(20))).contains("too long");
     assertThat(type("a;".repeat(2_000)).lines()).hasSize(2_000);
     assertThat(type("echo " + "a".repeat(2_000) + " | grep -E '(a+)+$b'")).isEmpty();
@@ -333,9 +333,9 @@ class ShellTest {
     assertThat(type("etcdctl member list | awk -F, '/etcd-1/ {print $3, $NF}'"))
         .isEqualTo(" etcd-1  false\n");
     assertThat(type("etcdctl member list | awk '{print $2}' | sort -u")).isEqualTo("started,\n");
-    assertThat(type("etcdctl member list | awk '{print $name}'")).startsWith("awk: knows {print");
+    assertThat(type("etcdctl member list | awk '{print $name}'")).startsWith("awk: only this form");
     assertThat(type("etcdctl member list | awk 'BEGIN { system(\"reboot\") }'"))
-        .startsWith("awk: knows {print $1, $NF}");
+        .startsWith("awk: only this form is supported");
     assertThat(type("etcdctl move-leader zzz | grep x")).startsWith("Error");
     assertThat(type("etcdctl move-leader zzz 2>&1 | grep -v x")).isEmpty();
   }
@@ -346,17 +346,17 @@ class ShellTest {
     Map<String, String> answers =
         Map.ofEntries(
             Map.entry("cat /etc/passwd", "cat: command not found"),
-            Map.entry("promql up | sh", "there are no scripts here"),
-            Map.entry("date $(reboot)", "puts no command's output into a line"),
-            Map.entry("date `reboot`", "puts no command's output into a line"),
-            Map.entry("date > /tmp/x", "has no files"),
+            Map.entry("promql up | sh", "script files are not supported"),
+            Map.entry("date $(reboot)", "command substitution with"),
+            Map.entry("date `reboot`", "command substitution with"),
+            Map.entry("date > /tmp/x", "file redirection with > is not supported"),
             Map.entry("ssh store-1 \"date -s '; reboot'\"", "only setting relative to now"),
             Map.entry("ssh 'store-1 --nodes store-2' date", "Could not resolve hostname"),
             Map.entry("chaos node pause --nodes 'store-1; reboot'", "reboot is none"),
             Map.entry("sql 'DROP TABLE events'", "only questions are answered"),
-            Map.entry("echo \"open", "never closed"),
+            Map.entry("echo \"open", "unterminated quote"),
             Map.entry("etcdctl member list --frob", "unknown flag: --frob"),
-            Map.entry("kubectl get pods -o frob", "-o takes wide here, got frob"),
+            Map.entry("kubectl get pods -o frob", "only -o wide is supported, got frob"),
             Map.entry("kubectl logs etcd-0 --tail=x", "--tail must be a number of lines"),
             Map.entry(
                 "kubectl scale deployment api-server --replicas=-1", "from 0 to 9999, got -1"),
@@ -376,7 +376,7 @@ class ShellTest {
   @Test
   void whatIsNoTextIsRefused() {
     assertThat(desk.type("date \u001b[A").exitCode()).isEqualTo(2);
-    assertThat(type("x".repeat(5_000))).contains("may have 4096 characters");
+    assertThat(type("x".repeat(5_000))).contains("limited to 4096 characters");
   }
 
   @Test

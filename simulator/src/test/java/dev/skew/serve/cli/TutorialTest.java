@@ -19,16 +19,15 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever types what docs/tutorial.md types, at the instants of its headings, sees what it shows
- * and wins gold; run with {@code -Dupdate=true} to write down anew what is seen. What the tutorial
- * asks a server is asked by HttpGuideTest.
+ * Whoever types what the on-call guide types, at the instants of its headings, sees what it shows
+ * and wins gold; run with {@code -Dupdate=true} to write down anew what is seen.
  */
 class TutorialTest {
 
-  private static final Path TUTORIAL = Path.of("../docs/tutorial.md");
+  private static final Path TUTORIAL = Path.of("../docs/guides/train-on-call.md");
   private static final Path SCENARIO = Path.of("../scenarios/drills/split-brain.yaml");
   private static final String PROMPT = "oncall@skew:~$ ";
-  private static final Pattern INSTANT = Pattern.compile("## (\\d+):(\\d\\d) .*");
+  private static final Pattern INSTANT = Pattern.compile("### (\\d+):(\\d\\d) .*");
   private static final int SECONDS_PER_LINE = 5;
 
   @Test
@@ -48,9 +47,9 @@ class TutorialTest {
         .hasSize(3)
         .allSatisfy(
             each -> {
-              assertThat(each.mark().medal()).as(each.what()).isEqualTo(Medal.GOLD);
+              assertThat(each.mark().medal()).as(each.label()).isEqualTo(Medal.GOLD);
               assertThat(page)
-                  .contains("| %s | gold | %s |".formatted(each.what(), each.mark().evidence()));
+                  .contains("| %s | gold | %s |".formatted(each.label(), each.mark().evidence()));
             });
   }
 

@@ -33,6 +33,6 @@ class TypedLinesTest {
 
     assertThatThrownBy(() -> new TypedLines(endless).next())
         .isInstanceOf(BadInputException.class)
-        .hasMessageContaining("has no end after");
+        .hasMessageContaining("line exceeds");
   }
 }
