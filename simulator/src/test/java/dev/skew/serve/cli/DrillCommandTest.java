@@ -74,7 +74,7 @@ class DrillCommandTest {
     Answer answer = type("drill");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("SCENARIO with --seed N, or --recording FILE");
+    assertThat(answer.err()).contains("either SCENARIO or --recording FILE");
   }
 
   private static JsonNode json(Answer answer) throws IOException {
