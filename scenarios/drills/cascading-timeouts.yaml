@@ -1,10 +1,10 @@
 name: cascading-timeouts-drill
 teaches: a slow database exposes inverted timeouts; fix them with a timeout budget
 description: >
-  A drill for the cascading-timeouts runbook. Database latency rises from 50 ms to 600 ms and stays
-  there. svc-order would wait long enough, but the gateway times out after 500 ms, so every request
-  is abandoned and retried while its work still runs. Setting each timeout to 1.5 times the sum of
-  the downstream timeouts restores service.
+  A slow database causes timeouts along the call chain. Database latency rises from 50 ms to 600 ms
+  and stays there. svc-order would wait long enough, but the gateway times out after 500 ms, so
+  every request is abandoned and retried while its work still runs. Setting each timeout to 1.5
+  times the sum of the downstream timeouts restores service.
 start: 2026-11-01T03:00:00Z
 duration: 4m
 

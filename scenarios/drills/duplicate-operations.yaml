@@ -1,7 +1,7 @@
 name: duplicate-operations-drill
 teaches: retries after timeouts duplicate writes; mitigate with idempotency keys and longer timeouts
 description: >
-  A drill for the duplicate-operations runbook. The database slows down permanently. Half of its
+  Retries against a slow database duplicate writes. The database slows down permanently. Half of its
   responses arrive after the caller has timed out and retried, and every attempt takes effect. The
   on-call engineer cannot speed up the database, but can make its callers tolerate the latency.
 start: 2026-11-01T03:00:00Z

@@ -1,7 +1,7 @@
 name: impossible-timestamps-drill
 teaches: one clock is five minutes ahead; restart NTP and step the clock
 description: >
-  A drill for the impossible-timestamps runbook. The NTP daemon on one store node stops and its
+  One store node writes timestamps in the future. The NTP daemon on one store node stops and its
   clock jumps five minutes ahead. Neither recovers automatically. Profiles use vector clocks, so no
   writes are lost during the investigation; with last-write-wins, no response would be fast enough
   for gold.

@@ -1,9 +1,8 @@
 name: multiple-leaders-drill
 teaches: a partitioned leader does not step down; compare terms and stop the stale leader
 description: >
-  A drill for the multiple-leaders runbook. CheckQuorum is disabled, so a partitioned leader keeps
-  its role in the old term while the majority elects a new leader. The partition heals after 90
-  seconds.
+  Two etcd members report being leader. CheckQuorum is disabled, so a partitioned leader keeps its
+  role in the old term while the majority elects a new leader. The partition heals after 90 seconds.
 start: 2026-11-01T03:00:00Z
 duration: 4m
 

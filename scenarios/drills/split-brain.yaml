@@ -1,10 +1,10 @@
 name: split-brain-drill
 teaches: two clusters acknowledge writes; the split-brain runbook recovers without data loss
 description: >
-  A drill for the split-brain runbook. The link between two regions fails, and an operator in
-  us-east forces the two members there to form a new cluster. Both clusters acknowledge writes, even
-  after the partition heals. To recover, freeze writes, promote the majority, replay the minority's
-  WAL, rejoin its members and resume writes.
+  An etcd cluster splits in two, and both sides accept writes. The link between two regions fails,
+  and an operator in us-east forces the two members there to form a new cluster. Both clusters
+  acknowledge writes, even after the partition heals. To recover, freeze writes, promote the
+  majority, replay the minority's WAL, rejoin its members and resume writes.
 start: 2026-11-01T09:00:00Z
 duration: 12m
 

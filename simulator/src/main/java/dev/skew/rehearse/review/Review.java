@@ -65,10 +65,11 @@ public record Review(
     /** The name shown in reports; {@link #label} is the stable value in JSON. */
     String title() {
       return switch (this) {
-        case TRUTH -> "scenario";
+        case TRUTH -> "system";
         case SAID -> "trainee";
         case DONE -> "action";
-        case ALERT, PAGE, CLUSTER -> label();
+        case CLUSTER -> "violation";
+        case ALERT, PAGE -> label();
       };
     }
 

@@ -196,7 +196,9 @@ class DrillTest {
                 assertThat(wrong.problems())
                     .satisfiesExactly(
                         instant -> assertThat(instant).startsWith("script:1: expected a time"),
-                        node -> assertThat(node).contains("unknown node \"etcd-9\"; did you mean etcd-"),
+                        node ->
+                            assertThat(node)
+                                .contains("unknown node \"etcd-9\"; did you mean etcd-"),
                         fault -> assertThat(fault).endsWith("did you mean partition?"),
                         late -> assertThat(late).contains("before the end of the run (3m)"),
                         act -> assertThat(act).endsWith("did you mean heal?")));

@@ -75,10 +75,15 @@ class ReviewTest {
         .contains(tuple("mending clock-skew", Medal.GOLD, Medal.FAIL));
   }
 
-@Test void jsonKeepsItsValuesWhereReportsShowLabels() { assertThat(ReviewJson.of(review)).contains("\"mending clock-skew\"", "\"truth\"", "\"said\"", "\"done\"");
-assertThat(ReviewMarkdown.of(review)).contains("resolution of clock-skew: fail instead of gold", "| scenario |", "| trainee |"); }
+  @Test
+  void jsonKeepsItsValuesWhereReportsShowLabels() {
+    assertThat(ReviewJson.of(review))
+        .contains("\"mending clock-skew\"", "\"truth\"", "\"said\"", "\"done\"");
+    assertThat(ReviewMarkdown.of(review))
+        .contains("resolution of clock-skew: fail instead of gold", "| system |", "| trainee |");
+  }
 
-@Test
+  @Test
   void aPageNeedsNothingFromElsewhere() {
     String page = ReviewPage.of(review);
 

@@ -140,7 +140,9 @@ class ChecklistsTest {
       other.type("echo count");
 
       assertThat(other.type("runbook own").out())
-          .contains("sql: the query must return the timestamp at which the condition became true," + " got 5");
+          .contains(
+              "sql: the query must return the timestamp at which the condition became true,"
+                  + " got 5");
     }
   }
 }

@@ -87,7 +87,8 @@ class EtcdctlTest {
         "member add | member name not provided",
         "member add etcd-3 | member peer urls not provided",
         "member add etcd-1 --peer-urls=http://etcd-1:2380 | etcdserver: Peer URLs already exists",
-        "member add etcd-9 --peer-urls=http://etcd-9:2380 | unknown spare node" + " \"etcd-9\"; expected one of etcd-3",
+        "member add etcd-9 --peer-urls=http://etcd-9:2380 | unknown spare node"
+            + " \"etcd-9\"; expected one of etcd-3",
       })
   void refusesAsTheRealOneDoes(String call, String why) {
     assertThat(desk.type("etcdctl " + call).err()).isEqualTo("Error: " + why + "\n");

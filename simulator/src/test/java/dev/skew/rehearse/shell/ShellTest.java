@@ -120,7 +120,8 @@ class ShellTest {
               if (failure != null) {
                 assertThat(answer.text()).contains(failure);
               }
-              assertThat(answer.text()).doesNotContain("not found", "unknown", "usage", "expected one of", "support");
+              assertThat(answer.text())
+                  .doesNotContain("not found", "unknown", "usage", "expected one of", "support");
             });
   }
 
@@ -352,7 +353,8 @@ class ShellTest {
             Map.entry("date > /tmp/x", "file redirection with > is not supported"),
             Map.entry("ssh store-1 \"date -s '; reboot'\"", "expected a relative time"),
             Map.entry("ssh 'store-1 --nodes store-2' date", "Could not resolve hostname"),
-            Map.entry("chaos node pause --nodes 'store-1; reboot'", "unexpected argument \"reboot\""),
+            Map.entry(
+                "chaos node pause --nodes 'store-1; reboot'", "unexpected argument \"reboot\""),
             Map.entry("sql 'DROP TABLE events'", "only read-only statements"),
             Map.entry("echo \"open", "unterminated quote"),
             Map.entry("etcdctl member list --frob", "unknown flag: --frob"),

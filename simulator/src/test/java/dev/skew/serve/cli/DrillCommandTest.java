@@ -46,7 +46,8 @@ class DrillCommandTest {
     assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(answer.out())
         .contains("chaos node pause --nodes etcd-1 --duration 20s  [etcd-1]")
-        .contains("gold    detection   ann submitted \"claim pause etcd-1\" 5s after the fault started")
+        .contains(
+            "gold    detection   ann submitted \"claim pause etcd-1\" 5s after the fault started")
         .contains("correct    ann: claim pause etcd-1");
   }
 
