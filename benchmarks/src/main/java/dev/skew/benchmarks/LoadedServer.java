@@ -55,7 +55,7 @@ final class LoadedServer implements AutoCloseable {
     if (line == null) {
       throw new IOException("the server did not start");
     }
-    URI uri = URI.create(line.replaceFirst(".* (http[^,]*),.*", "$1"));
+    URI uri = URI.create(line.replaceFirst(".* (http[^ ]*) .*", "$1"));
     return new LoadedServer(folder, process, uri, (System.nanoTime() - began) / 1e6);
   }
 

@@ -70,8 +70,7 @@ final class DashboardCommand implements Callable<Integer> {
     List<Trend.Run> runs = new ArrayList<>(earlier.live(request, run, services, console));
     Monitoring monitoring = new Monitoring(request, List.of());
     long atNanos =
-        WhichRun.live(request, input.comparing(request, monitoring), services, console)
-            .virtualNanos();
+        WhichRun.observe(request, input.comparing(request, monitoring), services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     long atMillis = monitoring.millisAt(atNanos);

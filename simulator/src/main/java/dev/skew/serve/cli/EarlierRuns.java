@@ -45,8 +45,7 @@ final class EarlierRuns {
       RunRequest request = input.request();
       Monitoring monitoring = new Monitoring(request, List.of());
       long atNanos =
-          WhichRun.live(request, input.comparing(request, monitoring), services, console)
-              .virtualNanos();
+          WhichRun.observe(request, input.comparing(request, monitoring), services, console);
       diverged |= input.reportDivergence(services, console);
       lived.add(
           new Trend.Run(

@@ -220,8 +220,7 @@ final class QueryCommand implements Callable<Integer> {
     RunRequest request = input.request();
     Monitoring monitoring = new Monitoring(request, List.of());
     long endNanos =
-        WhichRun.live(request, input.comparing(request, monitoring), services, console)
-            .virtualNanos();
+        WhichRun.observe(request, input.comparing(request, monitoring), services, console);
     diverged = input.reportDivergence(services, console);
     return new Telemetry(
         monitoring.series(), monitoring.millisAt(0), monitoring.millisAt(endNanos));

@@ -83,7 +83,7 @@ final class SqlCommand implements Callable<Integer> {
     InputRun input = run.open(services, console);
     RunRequest request = input.request();
     SiteRecorder recorder = new SiteRecorder(request.scenario());
-    WhichRun.live(request, input.comparing(request, recorder), services, console);
+    WhichRun.observe(request, input.comparing(request, recorder), services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     try (SqlDatabase database =

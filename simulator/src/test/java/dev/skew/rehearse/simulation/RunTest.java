@@ -95,7 +95,7 @@ class RunTest {
         .containsExactly(Scope.EVERY_SEED, Scope.NO_SEED, Scope.NO_SEED, Scope.EVERY_SEED);
     assertThat(report.expectations())
         .extracting(ExpectationResult::detail)
-        .contains("so far 1", "its time had not come");
+        .contains("so far 1", "not evaluated: its time window had not started");
     assertThat(report.expectations())
         .extracting(ExpectationResult::failsTheRun)
         .containsExactly(true, false, false, false);

@@ -123,7 +123,8 @@ class SimulationTest {
     Report report = run(APART, 1);
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
-    assertThat(report.expectations().get(0).detail()).contains("though faults ended at 20.0");
+    assertThat(report.expectations().get(0).detail())
+        .contains("although the last fault ended at 20.0");
   }
 
   @Test

@@ -59,7 +59,7 @@ class TelemetryWatchTest {
 
     assertThat(result.met()).isFalse();
     assertThat(result.detail())
-        .isEqualTo("no rule has this alert; did you mean MemberWithoutLeader?");
+        .isEqualTo("no rule defines this alert; did you mean MemberWithoutLeader?");
   }
 
   @Test
