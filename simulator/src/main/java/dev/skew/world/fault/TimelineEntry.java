@@ -11,9 +11,26 @@ import org.jspecify.annotations.Nullable;
  * @param repeat whether it comes again, or null for once
  * @param script what runs; each command knows its nodes and its duration
  * @param comment for the reader of the scenario, may be empty
+ * @param benign whether it is a routine event, on which no alert should fire
+ * @param perWeek how often a benign entry occurs in production
  */
 public record TimelineEntry(
-    String id, Window window, @Nullable Repeat repeat, FaultScript script, String comment) {
+    String id,
+    Window window,
+    @Nullable Repeat repeat,
+    FaultScript script,
+    String comment,
+    boolean benign,
+    double perWeek) {
+
+  /** The weekly rate of a benign entry that states none. */
+  public static final double DEFAULT_PER_WEEK = 1;
+
+  /** An entry that is not benign. */
+  public TimelineEntry(
+      String id, Window window, @Nullable Repeat repeat, FaultScript script, String comment) {
+    this(id, window, repeat, script, comment, false, DEFAULT_PER_WEEK);
+  }
 
   /** A line that runs once, at a known instant. */
   public static TimelineEntry at(Duration at, FaultScript script) {
