@@ -40,7 +40,7 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
         <StartButton start={{ scenario, drill: true, alone: true, speed: 1 }}>
           Practice solo
         </StartButton>
-        <a href="/operations">On-call handbook</a>
+        <a href="/operations">Operations handbook</a>
       </div>
     </Job>
   );

@@ -72,7 +72,7 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
       const before = advice.before.faults[fault];
       return before && before.found + after.found > 0
         ? [
-            `  # ${fault}: detected ${after.found} of ${after.of} times, was ${before.found}; ` +
+            `  # ${fault}: detected ${after.found} of ${after.of}, was ${before.found}; ` +
               `median time to detect ${delay(after.p50)}, was ${delay(before.p50)}`,
           ]
         : [];
@@ -96,7 +96,7 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
       `  for: ${rule.for}`,
       ...(found
         ? [
-            `  # ${fault}: detected ${found.found} of ${found.of} times; median time to detect ${delay(found.p50)}`,
+            `  # ${fault}: detected ${found.found} of ${found.of}; median time to detect ${delay(found.p50)}`,
           ]
         : []),
       `  # false positives: ${rule.score.falseAlarms}`,

@@ -119,7 +119,7 @@ function Heard(props: {
         <tr>
           {first}
           <td colSpan={4} className="dim">
-            no faults detected
+            missed every fault
           </td>
         </tr>
       )}

@@ -50,7 +50,7 @@ test("the verdict names what nobody is told of", () => {
   expect(verdict(report({ partition: found(1, 2) }, good))).toContain(
     "Sometimes missed: partition",
   );
-  expect(verdict(report({ partition: found(0, 2) }, idle))).toBe("No faults were detected.");
+  expect(verdict(report({ partition: found(0, 2) }, idle))).toBe("The rules missed every fault.");
 });
 
 test("a setting is told by what it changes", () => {

@@ -54,7 +54,7 @@ export function verdict({ all, rules }: Schema<"TuningReport">): string {
   const rarely = list(sometimes.map(([fault]) => fault));
   const found =
     missed.length === faults.length
-      ? "No faults were detected."
+      ? "The rules missed every fault."
       : [
           ...(missed.length === 0 ? [] : [`Never detected: ${list(missed)}.`]),
           ...(rarely === "" ? [] : [`Sometimes missed: ${rarely}.`]),
