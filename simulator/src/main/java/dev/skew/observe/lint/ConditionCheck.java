@@ -45,7 +45,7 @@ final class ConditionCheck implements RuleLint.Check {
   }
 
   /** Whether there are values for which an expression yields less than it selects. */
-  private static boolean leavesOut(Expr expression) {
+  static boolean leavesOut(Expr expression) {
     if (expression instanceof VectorSelector selector) {
       return STATES.contains(selector.metric());
     }

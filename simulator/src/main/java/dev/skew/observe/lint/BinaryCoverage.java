@@ -1,0 +1,153 @@
+package dev.skew.observe.lint;
+
+import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr;
+import java.util.HashMap;
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import java.util.Map;
+import dev.skew.observe.promql.Expr.Matching;
+import dev.skew.observe.promql.Expr.NumberLiteral;
+import java.util.Set;
+import java.util.TreeSet;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.lint.PossibleSeries.State;
+import dev.skew.observe.promql.BinaryOperator;
+
+/** Derives the possible series of a binary operation from those of its operands. */
+final class BinaryCoverage {
+
+  private BinaryCoverage() {}
+
+  static PossibleSeries of(Binary binary, PossibleSeries left, PossibleSeries right) {
+    if (binary.operator() == BinaryOperator.OR) {
+      return or(binary, left, right);
+    }
+    if (binary.operator() == BinaryOperator.UNLESS) {
+      return unless(binary, left, right);
+    }
+    if (!Trees.isVector(binary.left())) {
+      return right.requiring(left);
+    }
+    if (!Trees.isVector(binary.right())) {
+      return left.requiring(right);
+    }
+    PossibleSeries result = join(binary, left, right);
+    boolean toleratesGap =
+        isOptional(binary, right, left, binary.left())
+            || isOptional(binary, left, right, binary.right());
+    return toleratesGap && result.state() != State.EMPTY
+        ? result.withState(State.MEASURED)
+        : result;
+  }
+
+  /** A defaulted term of a sum, or the guard in {@code condition and absent(maintenance)}. */
+  private static boolean isOptional(
+      Binary binary, PossibleSeries operand, PossibleSeries other, Expr otherExpression) {
+    return other.state() == State.MEASURED
+        && switch (binary.operator()) {
+          case ADD -> operand.state() == State.DEFAULTED;
+          case AND -> operand.state() == State.ABSENT && isFailureCondition(otherExpression);
+          default -> false;
+        };
+  }
+
+  private static PossibleSeries or(Binary binary, PossibleSeries left, PossibleSeries right) {
+    PossibleSeries either = left.union(right);
+    boolean isDefault =
+        right.state() == State.CONSTANT
+            || (right.state() == State.MEASURED && isZero(binary.right()));
+    return left.state() == State.EMPTY && isDefault ? either.withState(State.DEFAULTED) : either;
+  }
+
+  /** Recognizes {@code 0 * series}, a default that only borrows labels. */
+  private static boolean isZero(Expr expression) {
+    Expr bare = Trees.bare(expression);
+    if (bare instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
+      return isZero(product.left()) || isZero(product.right());
+    }
+    return bare instanceof NumberLiteral number && number.value() == 0;
+  }
+
+  private static PossibleSeries unless(Binary binary, PossibleSeries left, PossibleSeries right) {
+    if (left.state() == State.EMPTY) {
+      return left;
+    }
+    if (right.state() != State.EMPTY) {
+      return left.requiring(right);
+    }
+    // Without a condition on the left, unless is a per-series absent().
+    State state = isFailureCondition(binary.left()) ? left.state() : State.ABSENT;
+    return new PossibleSeries(state, left.labels(), left.gapsWith(right));
+  }
+
+  /** Whether an expression filters its series, other than to list the targets that are up. */
+  private static boolean isFailureCondition(Expr expression) {
+    if (Trees.bare(expression) instanceof Binary comparison
+        && Trees.bare(comparison.left()) instanceof VectorSelector selector
+        && (selector.metric().equals("up") || selector.metric().endsWith("_up"))
+        && comparison.right() instanceof NumberLiteral number) {
+      return switch (comparison.operator()) {
+        case EQUAL, LESS_OR_EQUAL -> number.value() < 1;
+        case NOT_EQUAL, LESS -> number.value() > 0 && number.value() <= 1;
+        default -> false;
+      };
+    }
+    return ConditionCheck.leavesOut(expression);
+  }
+
+  private static PossibleSeries join(Binary binary, PossibleSeries left, PossibleSeries right) {
+    PossibleSeries both = left.requiring(right);
+    Set<Labels> lefts = left.labels();
+    Set<Labels> rights = right.labels();
+    if (both.state() == State.EMPTY || lefts == null || rights == null) {
+      return both.withLabels(null);
+    }
+    Matching matching = binary.matching();
+    Set<Labels> paired =
+        matching.many() == Matching.Many.RIGHT
+            ? pair(binary, rights, lefts)
+            : pair(binary, lefts, rights);
+    if (!paired.isEmpty()) {
+      return both.withLabels(paired);
+    }
+    if (!both.state().isTestable()) {
+      return PossibleSeries.empty(both.gaps());
+    }
+    String detail =
+        "the operands never have equal labels: %s on the left, %s on the right"
+            .formatted(
+                signature(matching, lefts.iterator().next()),
+                signature(matching, rights.iterator().next()));
+    Gap gap = new Gap(Gap.Cause.VECTOR_MATCHING, binary, List.of(), List.of(), detail);
+    return PossibleSeries.empty(List.of(gap)).requiring(both);
+  }
+
+  private static Set<Labels> pair(Binary binary, Set<Labels> many, Set<Labels> one) {
+    Matching matching = binary.matching();
+    Map<Labels, Set<Labels>> included = new HashMap<>(); // never iterated
+    for (Labels series : one) {
+      included
+          .computeIfAbsent(signature(matching, series), key -> new TreeSet<>())
+          .add(series.keeping(matching.included()));
+    }
+    boolean isOneToOne = !binary.operator().isSet() && matching.many() == Matching.Many.NONE;
+    Set<Labels> paired = new TreeSet<>();
+    for (Labels series : many) {
+      Labels signature = signature(matching, series);
+      for (Labels copied : included.getOrDefault(signature, Set.of())) {
+        Labels result = isOneToOne ? signature : series;
+        for (String name : matching.included()) {
+          result = result.with(name, copied.get(name));
+        }
+        paired.add(result);
+      }
+    }
+    return paired;
+  }
+
+  private static Labels signature(Matching matching, Labels series) {
+    Labels unnamed = series.withoutName();
+    return matching.isOn() ? unnamed.keeping(matching.labels()) : unnamed.without(matching.labels());
+  }
+}

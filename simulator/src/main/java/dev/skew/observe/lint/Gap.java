@@ -1,0 +1,60 @@
+package dev.skew.observe.lint;
+
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.List;
+import java.util.Locale;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.stream.Stream;
+/**
+ * A part of an expression that cannot return data.
+ *
+ * @param expression the selector or the binary operation
+ * @param via the rules through which it is read, outermost first
+ * @param mismatches the matchers that exclude every series of the metric
+ * @param detail the cause in words
+ */
+public record Gap(
+    Cause cause, Expr expression, List<String> via, List<Mismatch> mismatches, String detail) {
+
+  public Gap {
+    via = List.copyOf(via);
+    mismatches = List.copyOf(mismatches);
+  }
+
+  /** Why there is no data. */
+  public enum Cause {
+    UNKNOWN_METRIC,
+    LABEL_MISMATCH,
+    /** Both operands have series, but vector matching pairs none of them. */
+    VECTOR_MATCHING;
+
+    /** The name in JSON output. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /**
+   * A matcher that no series satisfies.
+   *
+   * @param values the values that its label has, nearest first; empty if no series has the label
+   */
+  public record Mismatch(LabelMatcher matcher, List<String> values) {}
+
+  /** The expression on one line. */
+  public String selector() {
+    return PromqlEngine.format(expression).replaceAll("\\s*\\n\\s*", " ");
+  }
+
+  /** For example, {@code up{job="kube-etcd"} matches no series (nearest: job="etcd")}. */
+  public String message() {
+    String path = via.isEmpty() ? "" : ", read through " + String.join(" -> ", via) + ",";
+    return selector() + path + " matches no series (" + detail + ")";
+  }
+
+  Gap through(String rule) {
+    List<String> path = Stream.concat(Stream.of(rule), via.stream()).toList();
+    return new Gap(cause, expression, path, mismatches, detail);
+  }
+}

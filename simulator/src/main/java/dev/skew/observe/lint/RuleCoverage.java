@@ -1,0 +1,33 @@
+package dev.skew.observe.lint;
+
+import java.util.ArrayList;
+import java.util.List;
+/**
+ * Whether the available series can exercise a rule or query.
+ *
+ * @param isTestable whether its result says anything about the monitored system
+ * @param firesWithoutData whether missing series can make it return a result, as with {@code
+ *     absent()}; such an alert is neither a detection nor a false positive
+ * @param gaps what matches nothing; a testable rule can have gaps, as in one operand of {@code or}
+ */
+public record RuleCoverage(boolean isTestable, boolean firesWithoutData, List<Gap> gaps) {
+
+  private static final int MAX_GAPS_SHOWN = 2;
+
+  public RuleCoverage {
+    gaps = List.copyOf(gaps);
+  }
+
+  /** The gaps in words; empty if there are none. */
+  public String reason() {
+    List<String> parts = new ArrayList<>();
+    gaps.stream().limit(MAX_GAPS_SHOWN).forEach(gap -> parts.add(gap.message()));
+    if (gaps.size() > MAX_GAPS_SHOWN) {
+      parts.add("and " + (gaps.size() - MAX_GAPS_SHOWN) + " more");
+    }
+    if (firesWithoutData) {
+      parts.add("any result only reflects the missing data");
+    }
+    return String.join("; ", parts);
+  }
+}

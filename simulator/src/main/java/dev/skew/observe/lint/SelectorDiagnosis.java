@@ -1,0 +1,100 @@
+package dev.skew.observe.lint;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import java.util.Locale;
+import dev.skew.kernel.text.Nearest;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import dev.skew.observe.promql.Expr.VectorSelector;
+/** Explains why a selector matches no series. */
+final class SelectorDiagnosis {
+
+  private static final int MAX_VALUES_SHOWN = 5;
+
+  private SelectorDiagnosis() {}
+
+  static Gap unknownMetric(VectorSelector selector, Collection<String> known) {
+    String name = selector.metric();
+    // Distinct metrics have similar names, so only a very close one is suggested.
+    Optional<String> typo = Nearest.of(name, known).filter(other -> isTypo(name, other));
+    String detail =
+        (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
+            + typo.map(other -> "; did you mean " + other + "?").orElse("");
+    return new Gap(Gap.Cause.UNKNOWN_METRIC, selector, List.of(), List.of(), detail);
+  }
+
+  private static boolean isTypo(String name, String other) {
+    int prefix = Arrays.mismatch(name.toCharArray(), other.toCharArray());
+    int suffix = Arrays.mismatch(reversed(name), reversed(other));
+    return prefix >= 0
+        && (other.equals(name + "_total")
+            || prefix + suffix + 2 >= Math.max(name.length(), other.length()));
+  }
+
+  private static char[] reversed(String text) {
+    return new StringBuilder(text).reverse().toString().toCharArray();
+  }
+
+  /** Applies the matchers in turn to the series of the metric and reports those that leave none. */
+  static Gap labelMismatch(VectorSelector selector, Collection<Labels> family) {
+    Collection<Labels> remaining = family;
+    List<Gap.Mismatch> mismatches = new ArrayList<>();
+    for (LabelMatcher matcher : selector.matchers()) {
+      List<Labels> matching = remaining.stream().filter(matcher::matches).toList();
+      if (matching.isEmpty()) {
+        mismatches.add(new Gap.Mismatch(matcher, values(matcher, remaining)));
+      } else {
+        remaining = matching;
+      }
+    }
+    String detail =
+        mismatches.stream().map(SelectorDiagnosis::describe).collect(Collectors.joining("; "));
+    return new Gap(Gap.Cause.LABEL_MISMATCH, selector, List.of(), mismatches, detail);
+  }
+
+  private static List<String> values(LabelMatcher matcher, Collection<Labels> series) {
+    Set<String> values = new TreeSet<>();
+    series.forEach(each -> values.add(each.get(matcher.name())));
+    values.remove("");
+    return Stream.concat(nearest(matcher, values).stream(), values.stream()).distinct().toList();
+  }
+
+  private static Optional<String> nearest(LabelMatcher matcher, Collection<String> values) {
+    String wanted = matcher.value().toLowerCase(Locale.ROOT);
+    if (values.contains(wanted + ".0")) {
+      return Optional.of(wanted + ".0"); // Prometheus 3 normalizes le and quantile
+    }
+    return Nearest.of(matcher.value(), values)
+        .or(
+            () ->
+                values.stream()
+                    .filter(
+                        value ->
+                            wanted.contains(value.toLowerCase(Locale.ROOT))
+                                || value.toLowerCase(Locale.ROOT).contains(wanted))
+                    .findFirst());
+  }
+
+  private static String describe(Gap.Mismatch mismatch) {
+    String label = mismatch.matcher().name();
+    List<String> values = mismatch.values();
+    if (values.isEmpty()) {
+      return "the metric has no label " + label;
+    }
+    if (values.size() == 1 || nearest(mismatch.matcher(), values).isPresent()) {
+      return "nearest: " + LabelMatcher.equal(label, values.get(0));
+    }
+    return label
+        + " is one of "
+        + values.stream().limit(MAX_VALUES_SHOWN).collect(Collectors.joining(", "))
+        + (values.size() > MAX_VALUES_SHOWN ? ", ..." : "");
+  }
+}
