@@ -1,0 +1,12 @@
+package dev.skew.rehearse.backtest;
+
+
+
+/** History cannot be loaded or evaluated. The message gives the cause and the remedy. */
+public class HistoryException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public HistoryException(String message) {
+    super(message);
+  }
+}

@@ -1,0 +1,114 @@
+package dev.skew.serve.history;
+
+import java.nio.ByteBuffer;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A response of the Prometheus HTTP API. Samples are parsed as a stream to save memory. */
+final class ApiResponse {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final ObjectNode envelope = JSON.createObjectNode();
+  private final ObjectNode data = JSON.createObjectNode();
+  private final Map<Labels, Samples> series = new LinkedHashMap<>();
+  private boolean hasHistograms;
+
+  private ApiResponse() {}
+
+  /** Empty if the body is not a complete API response. */
+  static Optional<ApiResponse> parse(ByteBuffer body) {
+    ApiResponse response = new ApiResponse();
+    try (JsonParser json = JSON.createParser(body.array(), body.arrayOffset(), body.limit())) {
+      json.nextToken();
+      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        if (json.nextToken() == JsonToken.START_OBJECT && name.equals("data")) {
+          response.readData(json);
+        } else {
+          response.envelope.set(name, JSON.readTree(json));
+        }
+      }
+      return Optional.of(response).filter(each -> each.isSuccess() || !each.error().isEmpty());
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void readData(JsonParser json) throws IOException {
+    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      if (json.nextToken() == JsonToken.START_ARRAY && name.equals("result")) {
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+          readSeries(JSON.readTree(json));
+        }
+      } else {
+        data.set(name, JSON.readTree(json));
+      }
+    }
+  }
+
+  private void readSeries(JsonNode node) {
+    Map<String, String> labels = new TreeMap<>();
+    node.path("metric").properties().forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
+    Samples samples = new Samples(node.path("values").size());
+    for (JsonNode point : node.path("values")) {
+      samples.add(Math.round(point.path(0).asDouble() * 1000), number(point.path(1).asText()));
+    }
+    hasHistograms |= node.has("histograms");
+    series.put(Labels.of(labels), samples);
+  }
+
+  private static double number(String text) {
+    return Double.parseDouble(text.endsWith("Inf") ? text + "inity" : text);
+  }
+
+  boolean isSuccess() {
+    return envelope.path("status").asText().equals("success");
+  }
+
+  String error() {
+    return envelope.path("error").asText();
+  }
+
+  boolean isTimeout() {
+    return envelope.path("errorType").asText().equals("timeout");
+  }
+
+  /** Warnings that data may be missing. Annotations about the query itself are left out. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    envelope.path("warnings").forEach(each -> warnings.add(each.asText()));
+    warnings.removeIf(each -> each.startsWith("PromQL "));
+    if (envelope.path("isPartial").asBoolean()) {
+      warnings.add("partial response");
+    }
+    return warnings;
+  }
+
+  /** A text field of the data; empty if it is missing. */
+  String field(String name) {
+    return data.path(name).asText();
+  }
+
+  Map<Labels, Samples> series() {
+    return series;
+  }
+
+  long sampleCount() {
+    return series.values().stream().mapToLong(Samples::size).sum();
+  }
+
+  boolean hasHistograms() {
+    return hasHistograms;
+  }
+}

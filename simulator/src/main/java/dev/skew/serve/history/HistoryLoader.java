@@ -1,0 +1,115 @@
+package dev.skew.serve.history;
+
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.backtest.EvaluationSettings;
+import dev.skew.rehearse.backtest.Gaps;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.rehearse.backtest.ReadPlan;
+import dev.skew.rehearse.backtest.Sampling;
+import dev.skew.rehearse.backtest.StaleMarkers;
+import dev.skew.rehearse.backtest.TimeRange;
+import dev.skew.rehearse.backtest.TimeRanges;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Downloads the raw samples that rules read, with their staleness markers and gaps. */
+public final class HistoryLoader {
+  private static final long UP_STEP_MILLIS = 15_000;
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  private final String source;
+  private final QuerySplitter queries;
+  private final EvaluationSettings settings;
+  private final MemoryLimit memory;
+  private final Consumer<String> progress;
+  private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+  private final StaleMarkers markers = new StaleMarkers(store);
+
+  /** Creates a loader for one call of {@link #load}. */
+  public HistoryLoader(PrometheusClient client, EvaluationSettings settings, MemoryLimit memory, Consumer<String> progress) {
+    this.source = client.endpoint().toString();
+    this.queries = new QuerySplitter(client);
+    this.settings = settings;
+    this.memory = memory;
+    this.progress = progress;
+  }
+
+  public History load(List<RuleGroup> groups, TimeRange range) {
+    ReadPlan plan = new ReadPlan(groups, range, settings);
+    List<ReadPlan.Read> reads = plan.reads();
+    long interval = groups.stream().mapToLong(RuleGroup::intervalMillis).min().orElse(settings.intervalMillis());
+    for (int i = 0; i < reads.size(); i++) {
+      ReadPlan.Read read = reads.get(i);
+      String position = "selector " + (i + 1) + " of " + reads.size();
+      queries.samples(
+          read.selector(),
+          read.range(),
+          (part, response) -> {
+            add(part, response);
+            report("loading " + position, read, part.toMillis());
+          });
+      List<Series> series = store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE);
+      if (read.needsStaleness() && !series.isEmpty()) {
+        long step = Math.max(1 + interval / 13, Math.min(interval, Sampling.shortestInterval(series).orElse(interval)));
+        new StalenessProbe(queries, markers, read, settings.lookbackMillis(), step)
+            .run(at -> report("checking staleness of " + position, read, at));
+      }
+    }
+    progress.accept("looking for gaps");
+    Gaps gaps = findGaps(plan.evaluatedRange());
+    return new History(
+        source,
+        markers,
+        range,
+        settings,
+        gaps.certain(),
+        gaps.ambiguous().union(queries.incomplete()),
+        TimeRanges.NONE,
+        Stream.concat(queries.warnings().stream(), gaps.warnings(range).stream()).toList(),
+        memory.using(usedBytes()));
+  }
+
+  /** Selectors may overlap. The earliest read comes first, so a later one only repeats samples. */
+  private void add(TimeRange part, ApiResponse response) {
+    response.series().forEach(
+        (labels, samples) -> {
+          for (int i = samples.countUpTo(part.fromMillis() - 1); i < samples.size(); i++) {
+            store.offer(labels, samples.millisAt(i), samples.valueAt(i));
+          }
+        });
+  }
+
+  private long usedBytes() {
+    return store.estimatedBytes() + markers.estimatedBytes();
+  }
+
+  private void report(String activity, ReadPlan.Read read, long reachedMillis) {
+    memory.require(usedBytes(), read.selector());
+    long percent = Math.min(100, 100 * (reachedMillis - read.range().fromMillis()) / Math.max(1, read.range().millis()));
+    progress.accept(activity + ", " + percent + " %, " + (usedBytes() >> 20) + " MiB: " + read.selector());
+  }
+
+  /** Where no loaded series has samples, {@code up} shows whether the server was running. */
+  private Gaps findGaps(TimeRange range) {
+    List<Series> all = store.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
+    long interval = Math.min(settings.lookbackMillis() / 2, Sampling.shortestInterval(all).orElse(60_000));
+    long threshold = Gaps.thresholdMillis(interval);
+    TimeRanges presence = Sampling.presence(all, threshold);
+    List<TimeRange> scrapes = new ArrayList<>();
+    TimeRanges silent = TimeRanges.of(range).minus(presence).coalesce(HOUR_MILLIS);
+    for (TimeRange each : silent.list()) {
+      queries.range(
+          "count(count_over_time(up[" + Durations.format(UP_STEP_MILLIS) + "]))",
+          new TimeRange(each.fromMillis() - threshold, each.toMillis() + threshold),
+          UP_STEP_MILLIS,
+          (part, response) -> response.series().values().forEach(samples -> scrapes.addAll(Sampling.visibility(samples, 1).coalesce(threshold).list())));
+    }
+    return Gaps.of(presence.union(new TimeRanges(scrapes)).coalesce(threshold), interval, range, !scrapes.isEmpty());
+  }
+}
