@@ -16,9 +16,23 @@ public interface Phases {
   /** Milliseconds from a multiple of the interval to the evaluation, less than the interval. */
   long phaseMillis(RuleGroup group);
 
-  /** Spread by file and name; each seed spreads them in another way. */
+  /** Spread by group name; each seed spreads them in another way. */
   static Phases spread(Seed seed) {
     return group ->
-        Math.floorMod(seed.fork(group.file(), group.name()).value(), group.intervalMillis());
+        Math.floorMod(seed.fork(fileKey(group), group.name()).value(), group.intervalMillis());
+  }
+
+  /**
+   * Moving, renaming or uploading a file must not change a result, so all user files share one key.
+   * Stored sandboxes depend on that key, and on those of the built-in files.
+   */
+  private static String fileKey(RuleGroup group) {
+    String name = group.file().substring(group.file().lastIndexOf('/') + 1);
+    for (RulePack pack : RulePack.values()) {
+      if (pack.fileName().equals(name) || pack.fileName().equals(name + ".yml")) {
+        return pack.fileName();
+      }
+    }
+    return "rules";
   }
 }

@@ -3,12 +3,39 @@ package dev.skew.observe.alert;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The groups of a file. */
-public record RuleFile(String name, List<RuleGroup> groups) {
+/**
+ * The groups of a file.
+ *
+ * @param notes on what was ignored or approximated, each starting with the file name
+ * @param skipped rules that are not in the groups
+ */
+public record RuleFile(
+    String name, List<RuleGroup> groups, List<String> notes, List<SkippedRule> skipped) {
 
   public RuleFile {
     groups = List.copyOf(groups);
+    notes = List.copyOf(notes);
+    skipped = List.copyOf(skipped);
+  }
+
+  public RuleFile(String name, List<RuleGroup> groups) {
+    this(name, groups, List.of(), List.of());
+  }
+
+  /** Several files as one. Each group keeps the name of its own file. */
+  public static RuleFile merge(String name, List<RuleFile> files) {
+    return new RuleFile(
+        name,
+        files.stream().flatMap(file -> file.groups.stream()).toList(),
+        files.stream().flatMap(file -> file.notes.stream()).toList(),
+        files.stream().flatMap(file -> file.skipped.stream()).toList());
+  }
+
+  /** The notes and the skipped rules, one line each. */
+  public List<String> messages() {
+    return Stream.concat(notes.stream(), skipped.stream().map(SkippedRule::toString)).toList();
   }
 
   /**
@@ -25,7 +52,7 @@ public record RuleFile(String name, List<RuleGroup> groups) {
   /**
    * Reads the text of a file, as strictly as Prometheus does.
    *
-   * @param name as problems show it, and as the phases of its groups depend on it
+   * @param name as problems show it
    * @throws BadFileException with every problem
    */
   public static RuleFile read(String name, String text, Dialect dialect) throws BadFileException {

@@ -1,5 +1,8 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.alert.RuleSource;
+import java.util.ArrayList;
+import java.util.Iterator;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
@@ -38,16 +41,30 @@ public final class BetterFile {
    * @throws BadFileException where its form leaves no room for that
    */
   public static String of(String name, String text, Tuning tuning) throws BadFileException {
-    BetterFile file = new BetterFile(name, text);
-    List<OfRule> rules = tuning.rules();
-    for (int i = 0; i < rules.size(); i++) {
-      if (rules.get(i).advice().isPresent()) {
-        file.change(i, rules.get(i).advice().get().version().rule());
+    return of(List.of(new RuleSource(name, text)), tuning).get(0).text();
+  }
+
+  /** Edits several files, whose alerts are those of the tuning, in the same order. */
+  public static List<RuleSource> of(List<RuleSource> sources, Tuning tuning)
+      throws BadFileException {
+    List<RuleSource> edited = new ArrayList<>();
+    Iterator<OfRule> rules = tuning.rules().iterator();
+    for (RuleSource source : sources) {
+      BetterFile file = new BetterFile(source.name(), source.text());
+      int count = file.alerts().size();
+      for (int i = 0; i < count && rules.hasNext(); i++) {
+        OfRule rule = rules.next();
+        if (rule.advice().isPresent()) {
+          file.change(i, rule.advice().get().version().rule());
+        }
       }
+      if (edited.size() == sources.size() - 1) {
+        file.append(new LinkedHashSet<>(tuning.additions().values()));
+      }
+      file.alerts();
+      edited.add(new RuleSource(source.name(), file.text));
     }
-    file.append(new LinkedHashSet<>(tuning.additions().values()));
-    file.alerts(); // whoever loads it must not be the first to read it
-    return file.text;
+    return edited;
   }
 
   private List<Rule.Alerting> alerts() throws BadFileException {

@@ -32,6 +32,7 @@ final class BuiltIns {
     SCENARIO("scenarios", "", ".yaml"),
     RULES("rules", "rules/", ".yml"),
     RULE_TESTS("rule-tests", "rules/", ".yml"),
+    PROFILE("profiles", "profiles/", ".yml"),
     RUNBOOK("runbooks", "runbooks/", ".yml"),
     DECISION("decisions", "debt/", ".yml"),
     SCRIPT("scripts", "drills/", ".drill"),

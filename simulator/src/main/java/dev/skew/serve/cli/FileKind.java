@@ -14,6 +14,8 @@ enum FileKind {
   RULE_TESTS,
   /** An Alertmanager's configuration. */
   ROUTING,
+  /** A monitoring profile. */
+  PROFILE,
   /** What the truth debt ledger prices. */
   DECISION,
   /** What to do when something has gone wrong. */

@@ -73,6 +73,10 @@ final class InputFiles {
     return text(locate(file, BuiltIns.Kind.RULES), "a rule file");
   }
 
+  static String profileText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.PROFILE), "a monitoring profile");
+  }
+
   static String routingText(Path file) throws BadInputException {
     return text(file, "a configuration");
   }

@@ -37,8 +37,8 @@ final class ListCommand implements Callable<Integer> {
       paramLabel = "KIND",
       arity = "0..*",
       description =
-          "scenarios, drills, incidents, rules, rule-tests, runbooks, decisions, scripts, timelines"
-              + " or all (default: scenarios, drills and rules).")
+          "scenarios, drills, incidents, rules, rule-tests, profiles, runbooks, decisions, scripts,"
+              + " timelines or all (default: scenarios, drills and rules).")
   private List<String> kinds = List.of("scenarios", DRILLS, "rules");
 
   @Mixin private TextOrJson format = new TextOrJson();

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
@@ -21,28 +22,56 @@ import org.jspecify.annotations.Nullable;
  *
  * @param named by the user; none where the shipped ones are meant
  * @param model provides the built-in rules
+ * @param files the rule files that the names stand for
+ * @param notes on the directories among the names
  */
-record RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
+record RuleFiles(
+    List<Path> named, List<RuleGroup> groups, Model model, List<Entry> files, List<String> notes) {
 
   static final RuleFiles NONE = new RuleFiles(List.of(), List.of(), Model.DEFAULT);
 
+  record Entry(Path path, String text, RuleFile rules) {}
+
+  RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
+    this(named, groups, model, List.of(), List.of());
+  }
+
   static RuleFiles read(List<Path> named, Model model) throws BadInputException {
+    return read(named, model, RuleFile.Dialect.DEFAULT);
+  }
+
+  /** Reads files, directories and built-in names. */
+  static RuleFiles read(List<Path> named, Model model, RuleFile.Dialect dialect)
+      throws BadInputException {
     if (named.isEmpty()) {
       return new RuleFiles(named, model.rules(), model);
     }
-    List<RuleGroup> groups = new ArrayList<>();
-    List<Path> located = new ArrayList<>();
-    for (Path file : named) {
-      try {
-        Path path = InputFiles.locate(file, BuiltIns.Kind.RULES);
-        located.add(path);
-        String text = InputFiles.ruleText(path);
-        groups.addAll(RuleFile.read(file.toString(), text, RuleFile.Dialect.DEFAULT).groups());
-      } catch (BadFileException e) {
-        throw new BadInputException(e.problems().stream().map(Object::toString).toList());
-      }
-    }
-    return new RuleFiles(located, groups, model);
+    RuleLoader loader = new RuleLoader(dialect);
+    List<Entry> files = loader.load(named);
+    List<RuleGroup> groups =
+        files.stream().flatMap(file -> file.rules().groups().stream()).toList();
+    return new RuleFiles(named, groups, model, files, loader.notes());
+  }
+
+  /** All groups, notes and skipped rules, under the names that the user gave. */
+  RuleFile merged() {
+    String name = String.join(", ", named.stream().map(Path::toString).toList());
+    RuleFile all = RuleFile.merge(name, files.stream().map(Entry::rules).toList());
+    List<String> allNotes = new ArrayList<>(notes);
+    allNotes.addAll(all.notes());
+    return new RuleFile(name, groups, allNotes, all.skipped());
+  }
+
+  List<RuleSource> sources() {
+    return files.stream().map(file -> new RuleSource(file.rules().name(), file.text())).toList();
+  }
+
+  /** Prints the notes and the skipped rules to standard error. */
+  void printNotes(Console console) {
+    RuleFile all = merged();
+    all.notes().forEach(note -> console.err().println("note: " + note));
+    all.skipped().forEach(rule -> console.err().println("warning: " + rule));
+    console.err().flush();
   }
 
   /** Who is told of alerts: as a configuration has it, or as usual where none is named. */
@@ -63,7 +92,7 @@ record RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
   void writeTest(ScrapedRun run, Path target) throws IOException {
     Path folder = target.toAbsolutePath().normalize().getParent();
     List<String> files = new ArrayList<>();
-    for (Path each : named) {
+    for (Path each : this.files.isEmpty() ? named : this.files.stream().map(Entry::path).toList()) {
       Path file = each.toAbsolutePath().normalize();
       files.add((folder == null ? file : folder.relativize(file)).toString());
     }

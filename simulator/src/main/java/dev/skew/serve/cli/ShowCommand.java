@@ -30,8 +30,8 @@ final class ShowCommand implements Callable<Integer> {
       names = "--kind",
       paramLabel = "KIND",
       description =
-          "scenario, rules, rule-tests, runbook, decision, script or timeline (default: the first"
-              + " of these that has the name).")
+          "scenario, rules, rule-tests, profile, runbook, decision, script or timeline (default:"
+              + " the first of these that has the name).")
   private @Nullable String kind;
 
   ShowCommand(Console console) {
