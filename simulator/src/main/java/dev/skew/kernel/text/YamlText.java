@@ -1,5 +1,8 @@
 package dev.skew.kernel.text;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.regex.Pattern;
 
 /** Writes arbitrary text on one line of a YAML file, for parsers of YAML 1.1 and 1.2. */
@@ -11,6 +14,8 @@ public final class YamlText {
 
   private static final Pattern NEEDS_QUOTES =
       Pattern.compile("^(?![A-Za-z_(])|: | #|[: ]$|^(?i:null|true|false|yes|no|on|off|y|n)$");
+
+  private static final Pattern DURATION = Pattern.compile("\\d[\\dsmhdwy]*[smhdwy]");
 
   private YamlText() {}
 
@@ -26,6 +31,44 @@ public final class YamlText {
     if (!UNPRINTABLE.matcher(text).find()) {
       return "'" + text.replace("'", "''") + "'";
     }
+    return doubleQuoted(text);
+  }
+
+  /** Nested maps, lists, strings and numbers in block style, ending in a line break. */
+  public static String block(Object value) {
+    StringBuilder out = new StringBuilder();
+    if (value instanceof Map<?, ?> map && !map.isEmpty()) {
+      map.forEach(
+          (key, each) -> {
+            String text = block(each);
+            boolean isNested = each instanceof Map || each instanceof List;
+            out.append(blockValue(key.toString())).append(':');
+            out.append(isNested ? "\n" + text.indent(2) : " " + text);
+          });
+    } else if (value instanceof List<?> list && !list.isEmpty()) {
+      list.forEach(each -> out.append('-').append(block(each).indent(2).substring(1)));
+    } else if (value instanceof String text) {
+      out.append(DURATION.matcher(text).matches() ? text : blockValue(text)).append('\n');
+    } else {
+      out.append(json(value)).append('\n');
+    }
+    return out.toString();
+  }
+
+  /** The same in flow style, which is also valid JSON. */
+  public static String json(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return map.entrySet().stream()
+          .map(entry -> json(entry.getKey()) + ": " + json(entry.getValue()))
+          .collect(Collectors.joining(", ", "{", "}"));
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(YamlText::json).collect(Collectors.joining(", ", "[", "]"));
+    }
+    return value instanceof String text ? doubleQuoted(text) : value.toString();
+  }
+
+  private static String doubleQuoted(String text) {
     String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     return '"'
         + UNPRINTABLE

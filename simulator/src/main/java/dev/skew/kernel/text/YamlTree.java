@@ -1,5 +1,10 @@
 package dev.skew.kernel.text;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Optional;
@@ -24,13 +29,21 @@ public final class YamlTree {
 
   public static final int MAX_CHARACTERS = 1 << 20;
 
+  /** Rendered Helm charts are long, and the schemas of their custom resources are deep. */
+  public static final int MAX_STREAM_CHARACTERS = 8 << 20;
+
+  private static final int MAX_STREAM_DEPTH = 100;
+  private static final Pattern JSON = Pattern.compile("\\uFEFF?\\s*[{\\[]\\s*[\"{]");
   private static final int MAX_DEPTH = 32;
   private static final int MAX_NODES = 200_000;
 
   private final Kind kind;
   private final Problems problems;
   private final Set<Node> path = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final boolean isStream;
+  private final int maxNodes;
   private int visited;
+  private long characters;
 
   /**
    * What a text is meant to be, for messages.
@@ -40,24 +53,38 @@ public final class YamlTree {
    */
   public record Kind(String name, String needs) {}
 
-  private YamlTree(Kind kind, Problems problems) {
+  private YamlTree(Kind kind, Problems problems, boolean isStream) {
+    this.isStream = isStream;
+    this.maxNodes = isStream ? 2 * MAX_NODES : MAX_NODES;
     this.kind = kind;
     this.problems = problems;
   }
 
   /** The root, or null when there is none or none that can be walked, which has been reported. */
   public static @Nullable Node read(String text, Kind kind, Problems problems) {
-    if (text.length() > MAX_CHARACTERS) {
+    List<Node> roots = new YamlTree(kind, problems, false).roots(text);
+    return roots.isEmpty() ? null : roots.get(0);
+  }
+
+  /** The roots of all documents; none if the text is empty or a problem was reported. */
+  static List<Node> readAll(String text, Kind kind, Problems problems) {
+    return new YamlTree(kind, problems, true).roots(text);
+  }
+
+  private List<Node> roots(String text) {
+    int limit = isStream ? MAX_STREAM_CHARACTERS : MAX_CHARACTERS;
+    if (text.length() > limit) {
       problems.add(
           1,
           1,
           "",
           "%s is limited to %d characters, got %d"
-              .formatted(kind.name(), MAX_CHARACTERS, text.length()));
-      return null;
+              .formatted(kind.name(), limit, text.length()));
+      return List.of();
     }
     try {
-      return new YamlTree(kind, problems).tree(text);
+      // JSON may be indented with tabs, and has none inside strings.
+      return compose(JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text);
     } catch (MarkedYamlEngineException wrong) {
       Mark mark = wrong.getProblemMark().or(wrong::getContextMark).orElse(null);
       problems.add(
@@ -65,10 +92,10 @@ public final class YamlTree {
           mark == null ? 1 : mark.getColumn() + 1,
           "",
           "invalid YAML: " + wrong.getProblem() + remedy(wrong.getProblem()));
-      return null;
+      return List.of();
     } catch (YamlEngineException wrong) {
       problems.add(1, 1, "", "invalid YAML: " + wrong.getMessage());
-      return null;
+      return List.of();
     }
   }
 
@@ -84,31 +111,44 @@ public final class YamlTree {
         : "";
   }
 
-  private @Nullable Node tree(String text) {
+  private List<Node> compose(String text) {
     LoadSettings settings =
         LoadSettings.builder()
             .setUseMarks(true)
+            .setCodePointLimit(MAX_STREAM_CHARACTERS)
+            .setBufferSize(text.length() + 1) // no surrogate pair is split between two reads
             .setAllowDuplicateKeys(true) // they are reported by name, all of them
             .setMaxAliasesForCollections(MAX_NODES) // counted below, with what they stand for
             .build();
     // The parser is a loop, the composer a recursion: depth is measured before it can overflow.
     if (!isShallow(new Parse(settings).parseString(text))) {
-      return null;
+      return List.of();
+    }
+    if (isStream) {
+      List<Node> roots = new ArrayList<>();
+      new Compose(settings).composeAllFromString(text).forEach(roots::add);
+      return roots.stream().allMatch(this::isWalkable) ? roots : List.of();
     }
     Optional<Node> root = new Compose(settings).composeString(text);
     if (root.isEmpty()) {
       problems.add(
           1, 1, "", "empty document; %s requires at least %s".formatted(kind.name(), kind.needs()));
-      return null;
+      return List.of();
     }
-    return isWalkable(root.get()) ? root.get() : null;
+    return isWalkable(root.get()) ? List.of(root.get()) : List.of();
   }
 
   private boolean isShallow(Iterable<Event> events) {
+    int maxDepth = isStream ? MAX_STREAM_DEPTH : MAX_DEPTH;
     int depth = 0;
+    int nodes = 0;
     for (Event event : events) {
-      if (event instanceof CollectionStartEvent && ++depth > MAX_DEPTH) {
-        report(event.getStartMark(), "nesting exceeds %d levels".formatted(MAX_DEPTH));
+      if (isStream && event instanceof NodeEvent && ++nodes > maxNodes) {
+        report(event.getStartMark(), "more than %d values; split the file".formatted(maxNodes));
+        return false;
+      }
+      if (event instanceof CollectionStartEvent && ++depth > maxDepth) {
+        report(event.getStartMark(), "nesting exceeds %d levels".formatted(maxDepth));
         return false;
       }
       if (event instanceof CollectionEndEvent) {
@@ -120,8 +160,16 @@ public final class YamlTree {
 
   /** Counts what an alias stands for each time, so that a bomb shows before it goes off. */
   private boolean isWalkable(Node node) {
-    if (++visited > MAX_NODES) {
-      report(node.getStartMark(), "aliases expand to more than %d values".formatted(MAX_NODES));
+    if (++visited > maxNodes) {
+      report(node.getStartMark(), "aliases expand to more than %d values".formatted(maxNodes));
+      return false;
+    }
+    characters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+    if (isStream && (characters > MAX_STREAM_CHARACTERS || path.size() > MAX_STREAM_DEPTH)) {
+      report(
+          node.getStartMark(),
+          "aliases expand to more than %d characters or %d levels"
+              .formatted(MAX_STREAM_CHARACTERS, MAX_STREAM_DEPTH));
       return false;
     }
     if (!path.add(node)) {

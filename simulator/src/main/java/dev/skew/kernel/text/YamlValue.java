@@ -1,5 +1,7 @@
 package dev.skew.kernel.text;
 
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -7,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -21,15 +22,20 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 public final class YamlValue {
 
-  private final String text;
-  private final Problems problems;
-  private final String path;
-  private final Node key;
-  private final Node node;
+  private static final Set<String> NULLS = Set.of("~", "Null", "NULL");
 
-  private YamlValue(String text, Problems problems, String path, Node key, Node node) {
-    this.text = text;
-    this.problems = problems;
+  final YamlSource origin;
+  final Node key;
+  final Node node;
+  private final String text;
+  private final String path;
+  private final @Nullable YamlValue parent;
+
+  private YamlValue(
+      YamlSource origin, @Nullable YamlValue parent, String path, Node key, Node node) {
+    this.origin = origin;
+    this.text = origin.text;
+    this.parent = parent;
     this.path = path;
     this.key = key;
     this.node = node;
@@ -38,7 +44,84 @@ public final class YamlValue {
   /** The whole of a text, or null where it is no YAML, which has been reported. */
   public static @Nullable YamlValue read(String text, YamlTree.Kind kind, Problems problems) {
     Node root = YamlTree.read(text, kind, problems);
-    return root == null ? null : new YamlValue(text, problems, "", root, root);
+    return root == null ? null : new YamlValue(new YamlSource(text, problems, null), null, "", root, root);
+  }
+
+  /** The documents of a text that are not empty; none if it is invalid, which is reported. */
+  public static List<YamlValue> readAll(String text, YamlTree.Kind kind, Problems problems) {
+    List<Node> roots = YamlTree.readAll(text, kind, problems);
+    return documents(roots, new YamlSource(text, problems, null), "");
+  }
+
+  /** The documents inside this scalar, as in a ConfigMap, with positions in the outer file. */
+  public List<YamlValue> embedded(YamlTree.Kind kind) {
+    YamlSource inner = new YamlSource(text(), origin.problems, this);
+    Problems syntax = new Problems("");
+    List<Node> roots = YamlTree.readAll(inner.text, kind, syntax);
+    for (Problem problem : syntax.inOrder()) {
+      reject(inner.offset(problem.line(), problem.column()), problem.message());
+    }
+    return documents(roots, inner, path);
+  }
+
+  private static List<YamlValue> documents(List<Node> roots, YamlSource origin, String path) {
+    return roots.stream()
+        .map(root -> new YamlValue(origin, null, path, root, root))
+        .filter(document -> !document.isEmpty())
+        .toList();
+  }
+
+  /** The map or list that contains this value; a document is its own parent. */
+  public YamlValue parent() {
+    return parent == null ? this : parent;
+  }
+
+  /** The path in its document, such as {@code groups[0].name}. */
+  public String path() {
+    return path;
+  }
+
+  /** The value at a path of keys, or null. Reports nothing, whatever it finds. */
+  public @Nullable YamlValue at(String... keys) {
+    YamlValue value = this;
+    for (int i = 0; i < keys.length && value != null; i++) {
+      value = value.peekEntries().get(keys[i]);
+    }
+    return value;
+  }
+
+  /** The scalar at a path of keys, or an empty string. Reports nothing. */
+  public String textAt(String... keys) {
+    YamlValue value = at(keys);
+    return value != null && value.isScalar() ? value.text() : "";
+  }
+
+  /** The list at a path of keys, or an empty list. Reports nothing. */
+  public List<YamlValue> itemsAt(String... keys) {
+    YamlValue value = at(keys);
+    return value != null && value.isList() ? value.items() : List.of();
+  }
+
+  /** The entries, if this is a map. Reports nothing. */
+  public Map<String, YamlValue> peekEntries() {
+    return collect(false, (value, message) -> {});
+  }
+
+  public boolean isMap() {
+    return node instanceof MappingNode;
+  }
+
+  public boolean isList() {
+    return node instanceof SequenceNode;
+  }
+
+  public boolean isScalar() {
+    return node instanceof ScalarNode;
+  }
+
+  /** Whether this is a scalar without quotes and not a block. */
+  public boolean isPlain() {
+    return node instanceof ScalarNode scalar && scalar.isPlain();
   }
 
   /**
@@ -66,33 +149,59 @@ public final class YamlValue {
    * map, as in YAML 1.1, which the servers still read; the map's own win.
    */
   public Map<String, YamlValue> entries() {
+    return collect(false, YamlValue::reject);
+  }
+
+  /** As {@link #entries}, but a merge overrides the keys before it, as in go-yaml v2. */
+  public Map<String, YamlValue> entriesInMergeOrder() {
+    return collect(true, YamlValue::reject);
+  }
+
+  private Map<String, YamlValue> collect(boolean inOrder, BiConsumer<YamlValue, String> errors) {
     Map<String, YamlValue> entries = new LinkedHashMap<>();
     if (!(node instanceof MappingNode mapping)) {
-      reject("must be a map, got " + Nodes.kind(node));
+      errors.accept(this, "must be a map, got " + Nodes.kind(node));
       return entries;
     }
     Map<String, YamlValue> others = new LinkedHashMap<>();
     for (NodeTuple tuple : mapping.getValue()) {
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        reject("a key must be a name, got " + Nodes.kind(tuple.getKeyNode()));
+        errors.accept(this, "a key must be a name, got " + Nodes.kind(tuple.getKeyNode()));
         continue;
       }
       String name = key.getValue();
       if (name.equals("<<")) {
-        below(path, key, tuple.getValueNode()).entries().forEach(others::putIfAbsent);
+        Map<String, YamlValue> merged = merged(tuple.getValueNode(), inOrder, errors);
+        merged.forEach(others::putIfAbsent);
+        if (inOrder) {
+          merged.forEach(entries::replace);
+          others.putAll(merged);
+        }
         continue;
       }
       YamlValue value = below(path.isEmpty() ? name : path + "." + name, key, tuple.getValueNode());
       if (entries.putIfAbsent(name, value) != null) {
-        value.rejectKey("duplicate key; remove one");
+        errors.accept(below(value.path, key, key), "duplicate key; remove one");
       }
     }
     others.forEach(entries::putIfAbsent);
     return entries;
   }
 
+  /** The entries of a merge key's map, or of its list of maps, where the first one wins. */
+  private Map<String, YamlValue> merged(
+      Node maps, boolean inOrder, BiConsumer<YamlValue, String> errors) {
+    Map<String, YamlValue> merged = new LinkedHashMap<>();
+    for (Node map : maps instanceof SequenceNode list ? list.getValue() : List.of(maps)) {
+      below(path, map, map)
+          .collect(inOrder, errors)
+          .forEach((name, each) -> merged.putIfAbsent(name, below(each.path, each.key, each.node)));
+    }
+    return merged;
+  }
+
   private YamlValue below(String itsPath, Node itsKey, Node itsNode) {
-    return new YamlValue(text, problems, itsPath, itsKey, itsNode);
+    return new YamlValue(origin, this, itsPath, itsKey, itsNode);
   }
 
   public List<YamlValue> items() {
@@ -107,8 +216,8 @@ public final class YamlValue {
     return items;
   }
 
-  private boolean isEmpty() {
-    return node.getTag().equals(Tag.NULL);
+  public boolean isEmpty() {
+    return node.getTag().equals(Tag.NULL) || (isPlain() && NULLS.contains(Nodes.text(node)));
   }
 
   /** The text of a scalar, a number's as well; empty for what is none, which is reported. */
@@ -122,7 +231,7 @@ public final class YamlValue {
 
   /** A scalar as it stands in the file, with its quotes; empty for what is none. */
   public String source() {
-    return isScalar() ? text.substring(start(), end()) : "";
+    return requireScalar() ? text.substring(start(), end()) : "";
   }
 
   /**
@@ -131,10 +240,10 @@ public final class YamlValue {
    * @param source as it is to stand in the file
    */
   public String replacedBy(String source) {
-    return isScalar() ? text.substring(0, start()) + source + text.substring(end()) : text;
+    return requireScalar() ? text.substring(0, start()) + source + text.substring(end()) : text;
   }
 
-  private boolean isScalar() {
+  private boolean requireScalar() {
     boolean isScalar = node instanceof ScalarNode;
     if (!isScalar) {
       reject("must be a single value, got " + Nodes.kind(node));
@@ -144,7 +253,7 @@ public final class YamlValue {
 
   /** Reports that the name before the value is wrong. */
   public void rejectKey(String message) {
-    new YamlValue(text, problems, path, key, key).reject(message);
+    below(path, key, key).reject(message);
   }
 
   /** Reports that the value is wrong. */
@@ -162,7 +271,7 @@ public final class YamlValue {
   }
 
   private void report(Problem problem) {
-    problems.add(problem.line(), problem.column(), path, problem.message());
+    origin.problems.add(problem.line(), problem.column(), path, problem.message());
   }
 
   /** Says something of a place in a text, and reports nothing. */
@@ -171,19 +280,16 @@ public final class YamlValue {
         node instanceof ScalarNode scalar ? placeOf(scalar, start(), offset) : start(), message);
   }
 
-  private int start() {
-    return text.offsetByCodePoints(0, node.getStartMark().map(Mark::getIndex).orElse(0));
+  int start() {
+    return origin.offset(node.getStartMark());
   }
 
-  private int end() {
-    return text.offsetByCodePoints(0, node.getEndMark().map(Mark::getIndex).orElse(0));
+  int end() {
+    return origin.offset(node.getEndMark());
   }
 
   private Problem problemAt(int place, String message) {
-    int lineStart = text.lastIndexOf('\n', place - 1) + 1;
-    int line = 1 + (int) text.substring(0, lineStart).chars().filter(c -> c == '\n').count();
-    int column = 1 + text.codePointCount(lineStart, place);
-    return new Problem(problems.file(), line, column, path, message);
+    return origin.problem(place, path, message);
   }
 
   /**
@@ -197,11 +303,12 @@ public final class YamlValue {
     int place = isBlock ? text.indexOf('\n', start) + 1 : start;
     place += scalar.getScalarStyle() == ScalarStyle.PLAIN || isBlock ? 0 : 1;
     String value = scalar.getValue();
+    String source = source();
     for (int i = 0; i <= Math.min(offset, value.length() - 1); i++) {
       char c = value.charAt(i);
       if (!Character.isWhitespace(c)) {
-        int found = text.indexOf(c, place);
-        place = found < 0 ? place : found + (i == offset ? 0 : 1);
+        int found = source.indexOf(c, place - start);
+        place = found < 0 ? place : start + found + (i == offset ? 0 : 1);
       }
     }
     return Math.min(place, text.length());

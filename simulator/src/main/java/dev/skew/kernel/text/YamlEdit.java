@@ -1,0 +1,190 @@
+package dev.skew.kernel.text;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.CollectionNode;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+
+/**
+ * Edits YAML or JSON in place, keeping comments and layout. Each method returns the new text of the
+ * whole file, which must be read again before the next edit.
+ */
+public final class YamlEdit {
+  private static final Pattern ALIAS = Pattern.compile("\\*[^\\s,\\]}]+");
+  private static final Pattern PROPERTIES = Pattern.compile("(?:[&!]\\S+\\s+){0,2}");
+  private static final Pattern ITEM = Pattern.compile("(?m)^( *)-\\s");
+  private static final Pattern SAFE = Pattern.compile("[\\w(][\\w ()<>=.*/+-]*");
+
+  private YamlEdit() {}
+
+  /** Replaces a part of a scalar by text that needs no escaping, such as a number. */
+  public static String replace(YamlValue scalar, int from, int to, String replacement) {
+    String value = scalar.text();
+    String old = value.substring(from, to);
+    String source = scalar.source();
+    // Counted from the end, because an anchor or a header comment may contain the same text.
+    int found = source.lastIndexOf(old);
+    for (int i = value.lastIndexOf(old); i > from; i = value.lastIndexOf(old, i - 1)) {
+      found = source.lastIndexOf(old, found - 1);
+    }
+    if (found < 0 || !isInPlace(scalar)) {
+      return set(scalar, value.substring(0, from) + replacement + value.substring(to));
+    }
+    int start = scalar.start() + found;
+    return splice(scalar, start, start + old.length(), replacement);
+  }
+
+  /** Sets a scalar. An alias or a merged entry gets its own value, so the anchor is unchanged. */
+  public static String set(YamlValue scalar, String value) {
+    if (isMerged(scalar)) {
+      return addAfter(scalar, Nodes.text(scalar.key), value);
+    }
+    if (isAlias(scalar)) {
+      Matcher alias = ALIAS.matcher(scalar.origin.text);
+      if (alias.find(scalar.origin.offset(scalar.key.getEndMark()))) {
+        return splice(scalar, alias.start(), alias.end(), plain(value));
+      }
+    }
+    Matcher properties = PROPERTIES.matcher(scalar.source());
+    int skipped = properties.lookingAt() ? properties.end() : 0;
+    String source = scalar.source().substring(skipped);
+    String replacement =
+        switch (((ScalarNode) scalar.node).getScalarStyle()) {
+          case LITERAL -> literal(source, scalar.text(), value, lineBreak(scalar));
+          case DOUBLE_QUOTED -> YamlText.json(value);
+          case SINGLE_QUOTED -> YamlText.quoted(value);
+          default ->
+              (source.isEmpty() ? " " : "")
+                  + (isQuoted(scalar.key) ? YamlText.json(value) : plain(value))
+                  + source.substring(source.stripTrailing().length());
+        };
+    return splice(scalar, scalar.start() + skipped, scalar.end(), replacement);
+  }
+
+  /** Keeps the header and the unchanged lines of a literal block. */
+  private static String literal(String source, String old, String value, String lineBreak) {
+    List<String> lines = List.of(source.split("\r?\n", -1));
+    List<String> before = old.stripTrailing().lines().toList();
+    List<String> after = value.stripTrailing().lines().toList();
+    int last = before.size();
+    String margin = " ".repeat(indent(lines.get(last)) - indent(before.get(last - 1)));
+    StringBuilder block = new StringBuilder(lines.get(0));
+    for (int i = 0; i < after.size(); i++) {
+      String line = after.get(i);
+      int same = i < last && before.get(i).equals(line) ? i : i - (after.size() - last);
+      boolean isKept = same >= 0 && before.get(same).equals(line);
+      block.append(lineBreak);
+      block.append(isKept ? lines.get(same + 1) : line.isEmpty() ? "" : margin + line);
+    }
+    lines.stream().skip(last + 1L).forEach(line -> block.append(lineBreak).append(line));
+    return block.toString();
+  }
+
+  /** Adds an entry to the map of a scalar: after it if it is written there, otherwise first. */
+  public static String addAfter(YamlValue sibling, String key, String value) {
+    YamlValue map = sibling.parent();
+    String text = map.origin.text;
+    Node firstKey = ((MappingNode) map.node).getValue().get(0).getKeyNode();
+    int first = map.origin.offset(firstKey.getStartMark());
+    String before = text.substring(lineStart(text, first), first);
+    String newLine = lineBreak(map) + (before.isBlank() ? before : " ".repeat(before.length()));
+    String separator = !isFlow(map) ? newLine : before.isBlank() ? "," + newLine : ", ";
+    String entry =
+        isQuoted(firstKey)
+            ? YamlText.json(key) + ": " + YamlText.json(value)
+            : key + ": " + plain(value);
+    if (!isInPlace(sibling)) {
+      return splice(map, first, first, entry + separator);
+    }
+    int end = sibling.start() + sibling.source().stripTrailing().length();
+    end = isFlow(map) ? end : lineEnd(text, end);
+    return splice(map, end, end, separator + entry);
+  }
+
+  /** Appends a map to a list. The comment is left out in flow style, which may be JSON. */
+  public static String append(YamlValue list, Map<String, ?> item, String comment) {
+    String text = list.origin.text;
+    Matcher dash = ITEM.matcher(text);
+    if (isFlow(list) || !dash.find(lineStart(text, list.start()))) {
+      List<YamlValue> items = list.items();
+      int end = items.isEmpty() ? list.end() - 1 : items.get(items.size() - 1).end();
+      return splice(list, end, end, (items.isEmpty() ? "" : ", ") + YamlText.json(item));
+    }
+    String margin = dash.group(1);
+    // The end mark is at the next token, after the comments that belong to that token.
+    int end = list.end();
+    while (isFiller(text.substring(lineStart(text, end), end), margin.length())) {
+      end = lineStart(text, end) - 1;
+    }
+    end = lineEnd(text, lineStart(text, end));
+    String lineBreak = lineBreak(list);
+    String lines =
+        (YamlText.comment(comment) + YamlText.block(List.of(item)))
+            .lines()
+            .map(line -> lineBreak + margin + line)
+            .collect(Collectors.joining());
+    return splice(list, end, end, lineBreak + lines);
+  }
+
+  private static boolean isFiller(String line, int margin) {
+    return line.isBlank() || (line.strip().startsWith("#") && indent(line) <= margin);
+  }
+
+  private static String splice(YamlValue value, int from, int to, String replacement) {
+    YamlSource origin = value.origin;
+    String text = origin.text.substring(0, from) + replacement + origin.text.substring(to);
+    return origin.container == null ? text : set(origin.container, text);
+  }
+
+  private static boolean isInPlace(YamlValue value) {
+    return !isMerged(value) && !isAlias(value);
+  }
+
+  private static boolean isAlias(YamlValue value) {
+    return value.start() < value.origin.offset(value.key.getStartMark());
+  }
+
+  private static boolean isMerged(YamlValue value) {
+    return value.parent().node instanceof MappingNode map
+        && map.getValue().stream().noneMatch(entry -> entry.getKeyNode().equals(value.key));
+  }
+
+  private static boolean isFlow(YamlValue value) {
+    return value.node instanceof CollectionNode<?> node && node.getFlowStyle() == FlowStyle.FLOW;
+  }
+
+  private static boolean isQuoted(Node key) {
+    return key instanceof ScalarNode node && node.getScalarStyle() == ScalarStyle.DOUBLE_QUOTED;
+  }
+
+  private static String plain(String value) {
+    return SAFE.matcher(value).matches() ? value : YamlText.quoted(value);
+  }
+
+  private static String lineBreak(YamlValue value) {
+    return value.origin.text.contains("\r\n") ? "\r\n" : "\n";
+  }
+
+  private static int indent(String line) {
+    return line.length() - line.stripLeading().length();
+  }
+
+  private static int lineStart(String text, int offset) {
+    return text.lastIndexOf('\n', offset - 1) + 1;
+  }
+
+  private static int lineEnd(String text, int offset) {
+    int end = offset;
+    while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
+      end++;
+    }
+    return end;
+  }
+}
