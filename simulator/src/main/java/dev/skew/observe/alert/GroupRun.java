@@ -77,6 +77,7 @@ final class GroupRun {
       run.evaluate(slot, result, into);
       return "";
     } catch (PromqlException | RuleException e) {
+      into.failed(run.rule(), slot, String.valueOf(e.getMessage()));
       return String.valueOf(e.getMessage());
     }
   }

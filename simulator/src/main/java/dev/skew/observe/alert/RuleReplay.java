@@ -198,7 +198,7 @@ public final class RuleReplay {
         run.evaluate(atMillis, result, transitions);
       }
     } catch (PromqlException | RuleException e) {
-      // An error changes nothing, and its words are for those who watch.
+      transitions.failed(run.rule(), atMillis, String.valueOf(e.getMessage()));
     }
   }
 

@@ -5,4 +5,7 @@ package dev.skew.observe.alert;
 public interface TransitionSink {
 
   void accept(Rule.Alerting rule, AlertTransition transition);
+
+  /** Called for an evaluation that ended in an error. */
+  default void failed(Rule rule, long atMillis, String error) {}
 }

@@ -1,5 +1,6 @@
 package dev.skew.observe.exposition;
 
+import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -86,21 +87,44 @@ final class LineReader {
         || (colons && c == ':');
   }
 
-  /** Names and values in turn, from behind the opening brace to behind the closing one. */
-  List<String> labels() throws Mistake {
+  /** A name in the UTF-8 syntax of Prometheus 3, after its opening quote. */
+  String quotedName() throws Mistake {
+    String name = quoted("name");
+    if (name.isEmpty()) {
+      throw mistake("a name must not be empty");
+    }
+    return name;
+  }
+
+  /** Names and values in turn, of {@code a{b="c"}} or {@code {"a.b","c.d"="e"}}. */
+  List<String> series() throws Mistake {
     List<String> labels = new ArrayList<>();
-    while (!skip("}")) {
-      labels.add(name("a label name or '}'", false));
-      expect("=\"", "=\" and a label value");
-      labels.add(quoted());
+    boolean isNamed = !line.startsWith("{", position);
+    if (isNamed) {
+      labels.addAll(List.of(Labels.NAME, name("a metric name", true)));
+    }
+    boolean hasBraces = skip("{");
+    while (hasBraces && !skip("}")) {
+      boolean isQuoted = skip("\"");
+      String name = isQuoted ? quotedName() : name("a label name or '}'", false);
+      if (isQuoted && !isNamed && !line.startsWith("=", position)) {
+        labels.addAll(List.of(Labels.NAME, name));
+        isNamed = true;
+      } else {
+        expect("=\"", "=\" and a label value");
+        labels.addAll(List.of(name, quoted("label value")));
+      }
       if (!skip(",") && !line.startsWith("}", position)) {
         throw mistake("expected ',' or '}' after a label, got " + here());
       }
     }
+    if (!isNamed) {
+      throw new Mistake(1, "expected a metric name, got '{'");
+    }
     return labels;
   }
 
-  private String quoted() throws Mistake {
+  private String quoted(String what) throws Mistake {
     StringBuilder text = new StringBuilder();
     while (!isAtEnd()) {
       if (skip("\"")) {
@@ -108,7 +132,7 @@ final class LineReader {
       }
       text.append(unescaped());
     }
-    throw mistake("label value has no closing '\"'");
+    throw mistake(what + " has no closing '\"'");
   }
 
   /** What is left of the line, with its escapes resolved. */

@@ -30,7 +30,7 @@ public final class OpenMetricsReader {
           "gaugehistogram");
 
   private final String file;
-  private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+  private final TimeSeriesStore store;
   private final List<String> problems = new ArrayList<>();
 
   private String family = "";
@@ -42,7 +42,8 @@ public final class OpenMetricsReader {
 
   private Labels labels = Labels.EMPTY;
 
-  private OpenMetricsReader(String file) {
+  private OpenMetricsReader(String file, TimeSeriesStore store) {
+    this.store = store;
     this.file = file;
   }
 
@@ -54,7 +55,13 @@ public final class OpenMetricsReader {
    */
   public static TimeSeriesStore read(String file, BufferedReader text)
       throws IOException, OpenMetricsException {
-    OpenMetricsReader reader = new OpenMetricsReader(file);
+    return read(file, text, new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS));
+  }
+
+  /** Reads a text into the given store, and returns that store. */
+  public static TimeSeriesStore read(String file, BufferedReader text, TimeSeriesStore into)
+      throws IOException, OpenMetricsException {
+    OpenMetricsReader reader = new OpenMetricsReader(file, into);
     reader.readAll(text);
     if (!reader.problems.isEmpty()) {
       throw new OpenMetricsException(reader.problems);
@@ -104,7 +111,7 @@ public final class OpenMetricsReader {
     if (!isType && !isHelp) {
       reader.expect("UNIT ", "HELP, TYPE, UNIT or EOF after '# '");
     }
-    String name = reader.name("a metric name", true);
+    String name = reader.skip("\"") ? reader.quotedName() : reader.name("a metric name", true);
     if (!name.equals(family)) {
       declare();
       family = name;
@@ -164,10 +171,7 @@ public final class OpenMetricsReader {
   }
 
   private static Labels labels(LineReader reader) throws Mistake {
-    String name = reader.name("a metric name", true);
-    List<String> pairs = reader.skip("{") ? reader.labels() : new ArrayList<>();
-    pairs.add(Labels.NAME);
-    pairs.add(name);
+    List<String> pairs = reader.series();
     try {
       return Labels.of(pairs.toArray(String[]::new));
     } catch (IllegalArgumentException e) {

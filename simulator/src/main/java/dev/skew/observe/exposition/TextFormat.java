@@ -1,5 +1,7 @@
 package dev.skew.observe.exposition;
 
+import dev.skew.observe.promql.Quotes;
+import java.util.StringJoiner;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -27,7 +29,7 @@ public enum TextFormat {
 
   /** What stands before the samples of a family. */
   String head(Metric metric) {
-    String family = family(metric);
+    String family = name(family(metric), Quotes.isLegacyMetricName(family(metric)));
     String help =
         metric.help().isEmpty() ? "" : "# HELP " + family + " " + escaped(metric.help()) + "\n";
     return help + "# TYPE " + family + " " + type(metric) + "\n";
@@ -67,18 +69,27 @@ public enum TextFormat {
     return this == OPEN_METRICS ? "# EOF\n" : "";
   }
 
-  /** A series as both write it: {@code up{job="etcd"}}. */
+  /** A series as both write it: {@code up{job="etcd"}}, or {@code {"a.b","c.d"="e"}}. */
   static String series(String name, Labels labels) {
-    StringBuilder text = new StringBuilder(name);
+    boolean isLegacy = Quotes.isLegacyMetricName(name);
+    StringJoiner text = new StringJoiner(",", isLegacy ? name + "{" : "{", "}").setEmptyValue(name);
+    if (!isLegacy) {
+      text.add(quoted(name));
+    }
     labels.forEach(
         (label, value) -> {
           if (!label.equals(Labels.NAME)) {
-            text.append(text.length() == name.length() ? '{' : ',');
-            text.append(label).append("=\"");
-            text.append(value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"));
-            text.append('"');
+            text.add(name(label, Quotes.isLegacyLabelName(label)) + "=" + quoted(value));
           }
         });
-    return text.length() == name.length() ? name : text.append('}').toString();
+    return text.toString();
+  }
+
+  private static String name(String name, boolean isLegacy) {
+    return isLegacy ? name : quoted(name);
+  }
+
+  private static String quoted(String text) {
+    return '"' + OPEN_METRICS.escaped(text) + '"';
   }
 }

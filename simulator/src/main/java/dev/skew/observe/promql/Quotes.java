@@ -13,6 +13,15 @@ public final class Quotes {
 
   private Quotes() {}
 
+  /** Whether Prometheus 2 accepts a metric name. Others are quoted in Prometheus 3. */
+  public static boolean isLegacyMetricName(String name) {
+    return Lexer.isLabelName(name.replace(':', '_'));
+  }
+
+  public static boolean isLegacyLabelName(String name) {
+    return Lexer.isLabelName(name);
+  }
+
   /** Between double quotes, with what needs it escaped. */
   public static String quote(String text) {
     StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
