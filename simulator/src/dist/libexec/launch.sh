@@ -44,6 +44,13 @@ choose_jvm_options() {
       runs=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)
       [ "$runs" -le 16 ] || runs=16
       ;;
+    ' run '* | ' query '* | ' sql '* | ' dashboard '* | ' shell '* | ' replay '* | ' import '* | ' fork '*)
+      # A single run is over before branch and type profiles pay for their collection. Unlike
+      # -XX:TieredStopAtLevel=1, this keeps C2, which long scenarios need.
+      compiler="$compiler -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
+        -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:Tier3InvokeNotifyFreqLog=13
+        -XX:C1InlineStackLimit=40"
+      ;;
   esac
   # Most objects die young, and the survivors are history that lasts for the run, so they are
   # promoted at once. More than 192 MB of young generation per parallel run gains nothing.

@@ -2,6 +2,7 @@ package dev.skew.serve.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.simulation.Simulation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -35,9 +36,18 @@ class ArchiveIT {
   }
 
   @Test
-  void runsABuiltInScenario() throws Exception {
+  void runsABuiltInScenarioWithTheSameTraceHash() throws Exception {
+    String hash =
+        new Terminal(new Simulation())
+            .type("run", "plain-cluster")
+            .out()
+            .lines()
+            .filter(line -> line.contains("trace hash"))
+            .findFirst()
+            .orElseThrow();
+
     assertThat(installation.bash(directory, "skew run plain-cluster --report report.html"))
-        .contains("plain-cluster, seed 1", "\npassed\n");
+        .contains("plain-cluster, seed 1", "\npassed\n", hash);
     assertThat(directory.resolve("report.html"))
         .content()
         .contains("<code>skew run plain-cluster --seed 1</code>");
