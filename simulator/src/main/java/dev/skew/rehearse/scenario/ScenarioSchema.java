@@ -128,8 +128,13 @@ public final class ScenarioSchema {
 
   private static void measures(StringBuilder text) {
     text.append(
-        "\n## Measures\n\n| Measure | Unit | Description ([scope](#scope)) |\n"
-            + "| --- | --- | --- |\n");
+        """
+
+        ## Measures
+
+        | Measure | Unit | Description ([scope](#scope)) |
+        | --- | --- | --- |
+        """);
     for (Measure measure : Measure.values()) {
       text.append("| `").append(measure.label()).append("` | ");
       text.append(measure.unit().noun());
@@ -147,8 +152,13 @@ public final class ScenarioSchema {
 
   private static void invariants(StringBuilder text) {
     text.append(
-        "\n## Invariants\n\n| Invariant | Enforced ([scope](#scope)) | Description |\n"
-            + "| --- | --- | --- |\n");
+        """
+
+        ## Invariants
+
+        | Invariant | Enforced ([scope](#scope)) | Description |
+        | --- | --- | --- |
+        """);
     for (Invariant invariant : Invariant.values()) {
       text.append("| `").append(invariant.label()).append("` | ");
       text.append(invariant.isAlwaysJudged() ? "always" : "when expected").append(" | ");

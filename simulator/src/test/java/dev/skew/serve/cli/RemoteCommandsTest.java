@@ -9,6 +9,7 @@ import dev.skew.serve.http.Server;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ class RemoteCommandsTest {
   void aServerThatIsNotThereIsSaidSo() throws IOException {
     // Bound but not listening, so connections are refused.
     try (Socket reserved = new Socket()) {
-      reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+      reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String url = "http://127.0.0.1:" + reserved.getLocalPort();
 
       Answer answer = terminal.type("chaos", "clear", "--server", url);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class JournalSettingsTest {
   void aServerThatIsNotThereIsNamedWithItsPort() throws JournalException, IOException {
     // Bound but not listening, so connections are refused.
     try (Socket reserved = new Socket()) {
-      reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+      reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String place = "postgresql://127.0.0.1:" + reserved.getLocalPort() + "/skew";
       JournalSettings settings = JournalSettings.postgres("jdbc:" + place, "skew", "s3cret");
 
