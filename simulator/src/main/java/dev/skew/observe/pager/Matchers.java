@@ -1,23 +1,18 @@
 package dev.skew.observe.pager;
 
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.LabelMatcher.Kind;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Conditions on labels, all of which must hold, in the three ways in which files write them. */
 final class Matchers {
 
-  private static final Pattern ONE =
-      Pattern.compile(
-          "\\s*(?<name>[a-zA-Z_:][a-zA-Z0-9_:]*)\\s*(?<how>=~|!~|!=|=)\\s*"
-              + "(?:\"(?<quoted>(?:[^\"\\\\]|\\\\.)*)\"|(?<bare>[^\",{}]*?))\\s*(?:,|$)");
+  private static final Pattern CLASSIC_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
 
   private Matchers() {}
 
@@ -28,64 +23,47 @@ final class Matchers {
    */
   static List<LabelMatcher> read(Map<String, YamlValue> fields, String prefix) {
     List<LabelMatcher> matchers = new ArrayList<>();
-    YamlValue list = fields.get(prefix + "matchers");
-    if (list != null) {
-      list.items().forEach(each -> parse(each, matchers));
+    for (YamlValue each : GoYaml.items(fields, prefix + "matchers")) {
+      try {
+        matchers.addAll(MatcherParser.parse(each.text()));
+      } catch (IllegalArgumentException e) {
+        each.reject(String.valueOf(e.getMessage()));
+      }
     }
-    YamlValue equal = fields.get(prefix + "match");
-    if (equal != null) {
-      equal
-          .entries()
-          .forEach((name, value) -> add(value, Kind.EQUAL, name, value.text(), matchers));
-    }
-    YamlValue regex = fields.get(prefix + "match_re");
-    if (regex != null) {
-      regex
-          .entries()
-          .forEach((name, value) -> add(value, Kind.MATCH, name, value.text(), matchers));
-    }
+    GoYaml.entries(fields.get(prefix + "match"))
+        .forEach((name, value) -> add(Kind.EQUAL, name, value, matchers));
+    GoYaml.entries(fields.get(prefix + "match_re"))
+        .forEach((name, value) -> add(Kind.MATCH, name, value, matchers));
     return matchers;
   }
 
-  /** One text may hold several, between braces or not: {@code {team="data", severity=~"p.*"}}. */
-  private static void parse(YamlValue value, List<LabelMatcher> into) {
-    String text = value.text().strip();
-    boolean hasBraces = text.startsWith("{") && text.endsWith("}");
-    String list = hasBraces ? text.substring(1, text.length() - 1) : text;
-    Matcher matcher = ONE.matcher(list);
-    int place = 0;
-    while (place < list.length()) {
-      if (!matcher.region(place, list.length()).lookingAt()) {
-        value.reject(
-            "must be matchers such as severity=\"page\" or team=~\"data|infra\", got " + text);
-        return;
-      }
-      String quoted = matcher.group("quoted");
-      String wanted = quoted == null ? matcher.group("bare") : Quotes.unescape(quoted, '"');
-      add(value, kind(matcher.group("how")), matcher.group("name"), wanted, into);
-      place = matcher.end();
+  private static void add(Kind kind, String name, YamlValue value, List<LabelMatcher> into) {
+    if (!CLASSIC_NAME.matcher(name).matches()) {
+      value.rejectKey("invalid label name; use matchers for names with special characters");
     }
-  }
-
-  private static Kind kind(String operator) {
-    for (Kind kind : Kind.values()) {
-      if (kind.operator().equals(operator)) {
-        return kind;
-      }
+    if (kind == Kind.MATCH && value.isEmpty()) {
+      value.reject("a regular expression is required; write '' to match an absent label");
     }
-    throw new AssertionError(operator);
-  }
-
-  private static void add(
-      YamlValue where, Kind kind, String name, String value, List<LabelMatcher> into) {
     try {
-      into.add(LabelMatcher.of(kind, name, value));
+      into.add(MatcherParser.matcher(kind, name, GoYaml.text(value)));
     } catch (IllegalArgumentException e) {
-      where.reject("invalid regular expression: " + e.getMessage());
+      value.reject(String.valueOf(e.getMessage()));
     }
   }
 
   static boolean match(List<LabelMatcher> matchers, Labels labels) {
     return matchers.stream().allMatch(each -> each.matches(labels));
+  }
+
+  /** Uses only the escapes that the classic and the UTF-8 syntax share. */
+  static String format(LabelMatcher matcher) {
+    String name = matcher.name();
+    return (CLASSIC_NAME.matcher(name).matches() ? name : quote(name))
+        + matcher.kind().operator()
+        + quote(matcher.value());
+  }
+
+  private static String quote(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }
 }

@@ -44,7 +44,7 @@ public final class Pager {
   }
 
   /**
-   * All notifications of a history of alerts.
+   * All delivered notifications of a history of alerts.
    *
    * @param transitions in the order of time
    * @param endMillis up to which it is told, included
@@ -125,11 +125,18 @@ public final class Pager {
         group.flush().stream().filter(alert -> !isMuted(alert.labels(), atMillis)).toList();
     Set<Labels> stillFiring = labels(alerts, true);
     Set<Labels> resolved = labels(alerts, false);
-    if (alerts.isEmpty() || !isNews(key, stillFiring, resolved, atMillis)) {
+    if (alerts.isEmpty()
+        || routing.blocked(key.route(), atMillis).isPresent()
+        || !isNews(key, stillFiring, resolved, atMillis)) {
       return Optional.empty();
     }
     log.put(key, new Told(atMillis, stillFiring, resolved));
-    return Optional.of(new Page(atMillis, key.route().receiver(), key.labels(), alerts));
+    boolean sendsResolved = routing.receiver(key.route()).sendsResolved();
+    List<Page.Alert> sent =
+        alerts.stream().filter(each -> sendsResolved || each.isFiring()).toList();
+    return sent.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Page(atMillis, key.route().receiver(), key.labels(), sent));
   }
 
   private static Set<Labels> labels(List<Page.Alert> alerts, boolean isFiring) {
@@ -158,7 +165,7 @@ public final class Pager {
     if (stillFiring.isEmpty()) {
       return !told.firing().isEmpty();
     }
-    return !told.resolved().containsAll(resolved)
+    return (routing.receiver(key.route()).sendsResolved() && !told.resolved().containsAll(resolved))
         || told.atMillis() <= atMillis - key.route().grouping().repeatMillis();
   }
 }

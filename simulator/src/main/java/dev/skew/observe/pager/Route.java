@@ -9,19 +9,27 @@ import java.util.Set;
 /**
  * Where alerts go, and how they are put together on the way.
  *
+ * @param id the position in the tree, which distinguishes routes with equal settings
  * @param matchers that an alert must match to come here, or to any route below
  * @param isContinued whether the routes after this one get a matching alert as well
+ * @param muteIntervals when it sends nothing; not inherited
+ * @param activeIntervals when it sends, or empty for always; not inherited
  * @param routes below it, of which the first that matches takes the alert
  */
 public record Route(
+    int id,
     String receiver,
     List<LabelMatcher> matchers,
     boolean isContinued,
     Grouping grouping,
+    List<TimeInterval> muteIntervals,
+    List<TimeInterval> activeIntervals,
     List<Route> routes) {
 
   public Route {
     matchers = List.copyOf(matchers);
+    muteIntervals = List.copyOf(muteIntervals);
+    activeIntervals = List.copyOf(activeIntervals);
     routes = List.copyOf(routes);
   }
 

@@ -1,54 +1,187 @@
 package dev.skew.observe.pager;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
+import dev.skew.observe.pager.Undelivered.Cause;
+import dev.skew.observe.promql.Quotes;
+import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * What an Alertmanager's configuration says of who is told.
+ * The parts of an Alertmanager configuration that decide who is notified.
  *
  * @param root the route that every alert takes
+ * @param receivers by name, in the order of the file
+ * @param notes warnings about the file
  */
-public record Routing(Route root, List<Inhibition> inhibitions) {
+public record Routing(
+    Route root,
+    List<Inhibition> inhibitions,
+    Map<String, Receiver> receivers,
+    List<Problem> notes) {
 
-  /** Pages go to the person on call, all else to the team's queue; a page silences its warning. */
-  private static final String USUAL =
+  /** Pages go to the person on call, all else to the team's queue; a page inhibits its warning. */
+  private static final String BUILT_IN =
       """
       route:
         receiver: team
         group_by: [alertname]
         routes:
         - receiver: on-call
-          matchers: [severity="page"]
+          matchers: [severity=~"%1$s"]
       inhibit_rules:
-      - source_matchers: [severity="page"]
-        target_matchers: [severity="warn"]
+      - source_matchers: [severity=~"%1$s"]
+        target_matchers: [severity=~"%2$s"]
         equal: [alertname, instance]
       receivers:
-      - name: on-call
-      - name: team
+      - {name: on-call, webhook_configs: [{url: <secret>}]}
+      - {name: team, webhook_configs: [{url: <secret>}]}
       """;
+
+  private static final Routing USUAL = builtIn("page|critical", "warn|warning");
+  private static final Routing PAGE_SEVERITY_ONLY = builtIn("page", "warn");
 
   public Routing {
     inhibitions = List.copyOf(inhibitions);
+    receivers = Collections.unmodifiableMap(new LinkedHashMap<>(receivers));
+    notes = List.copyOf(notes);
   }
 
-  /** For those who bring none. */
+  /** The default, which pages on the severities {@code page} and {@code critical}. */
   public static Routing usual() {
+    return USUAL;
+  }
+
+  /** The default of model 1, which pages only on the severity {@code page}. */
+  public static Routing pageSeverityOnly() {
+    return PAGE_SEVERITY_ONLY;
+  }
+
+  private static Routing builtIn(String paging, String warning) {
     try {
-      return read("alertmanager.yml", USUAL);
+      return read("alertmanager.yml", BUILT_IN.formatted(paging, warning));
     } catch (BadFileException e) {
       throw new AssertionError(e);
     }
   }
 
   /**
-   * Reads a configuration file. Of receivers their names count, not how they are reached; global
-   * settings, templates and time intervals change nothing here.
+   * Reads a configuration: plain, in a Secret or ConfigMap, or in Helm values.
    *
    * @param name as problems show it
-   * @throws BadFileException with every problem
+   * @throws BadFileException with every problem, none of which quotes a credential
    */
   public static Routing read(String name, String text) throws BadFileException {
-    return new RoutingReader(name).read(text);
+    return RoutingFile.read(name, text);
+  }
+
+  /** Whether the text holds an Alertmanager configuration, valid or not. */
+  public static boolean isConfiguration(String text) {
+    return RoutingFile.isConfiguration(text);
+  }
+
+  /**
+   * A configuration that routes identically and is safe to store: it has no addresses, credentials,
+   * comments or other documents.
+   *
+   * @throws BadFileException as {@link #read} does
+   */
+  public static String withoutCredentials(String name, String text) throws BadFileException {
+    return RoutingWriter.write(read(name, text));
+  }
+
+  /** The receiver of each matching route, as {@code amtool config routes test} lists them. */
+  public List<String> receiversOf(Labels alert) {
+    return root.routesOf(alert).stream().map(Route::receiver).toList();
+  }
+
+  /**
+   * Why nobody is notified of an alert, for each of its routes; empty if any route delivers it.
+   *
+   * @param atMillis since the epoch
+   * @param firing the alerts that fire at that time
+   */
+  public List<Undelivered> undelivered(Labels alert, long atMillis, Collection<Labels> firing) {
+    List<Undelivered> reasons = new ArrayList<>();
+    for (Route route : root.routesOf(alert)) {
+      Optional<Undelivered> reason =
+          blocked(route, atMillis).or(() -> inhibited(route, alert, firing));
+      if (reason.isEmpty()) {
+        return List.of();
+      }
+      reasons.add(reason.get());
+    }
+    return reasons.stream().distinct().toList();
+  }
+
+  /** A warning for each route of an alert whose delivery depends on the date or time of day. */
+  public List<String> mutedAtOtherTimes(Labels alert) {
+    Set<String> warnings = new LinkedHashSet<>();
+    for (Route route : root.routesOf(alert)) {
+      if (receiver(route).delivers() && !route.muteIntervals().isEmpty()) {
+        warnings.add(during(route, "muted", route.muteIntervals()));
+      }
+      if (receiver(route).delivers() && !route.activeIntervals().isEmpty()) {
+        warnings.add(during(route, "active only", route.activeIntervals()));
+      }
+    }
+    return List.copyOf(warnings);
+  }
+
+  Receiver receiver(Route route) {
+    return Objects.requireNonNull(receivers.get(route.receiver()));
+  }
+
+  /** Why a route delivers no alert at this time. */
+  Optional<Undelivered> blocked(Route route, long atMillis) {
+    String name = route.receiver();
+    if (!receiver(route).delivers()) {
+      String message = "receiver " + Quotes.quote(name) + " has no integration";
+      return Optional.of(new Undelivered(Cause.NO_INTEGRATION, name, message));
+    }
+    List<TimeInterval> active = route.activeIntervals();
+    if (!active.isEmpty() && active.stream().noneMatch(each -> each.contains(atMillis))) {
+      return Optional.of(
+          new Undelivered(Cause.INACTIVE, name, during(route, "active only", active)));
+    }
+    return route.muteIntervals().stream()
+        .filter(each -> each.contains(atMillis))
+        .findFirst()
+        .map(each -> new Undelivered(Cause.MUTED, name, during(route, "muted", List.of(each))));
+  }
+
+  private Optional<Undelivered> inhibited(Route route, Labels alert, Collection<Labels> firing) {
+    for (int i = 0; i < inhibitions.size(); i++) {
+      Inhibition rule = inhibitions.get(i);
+      Optional<Labels> source =
+          firing.stream().filter(each -> rule.mutes(alert, List.of(each))).min(Labels::compareTo);
+      if (source.isPresent()) {
+        String message =
+            "the notification to %s is inhibited by %s (inhibit_rules[%s])"
+                .formatted(Quotes.quote(route.receiver()), source.get().get("alertname"), i);
+        return Optional.of(new Undelivered(Cause.INHIBITED, route.receiver(), message));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String during(Route route, String state, List<TimeInterval> intervals) {
+    return "the route to %s is %s during time interval %s"
+        .formatted(
+            Quotes.quote(route.receiver()),
+            state,
+            intervals.stream()
+                .map(each -> Quotes.quote(each.name()))
+                .collect(Collectors.joining(" or ")));
   }
 }

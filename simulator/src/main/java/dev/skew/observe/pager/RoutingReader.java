@@ -1,76 +1,118 @@
 package dev.skew.observe.pager;
 
-import dev.skew.kernel.text.BadFileException;
+import static dev.skew.observe.pager.GoYaml.items;
+
 import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.Route.Grouping;
 import dev.skew.observe.promql.Durations;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads the configuration of an Alertmanager ({@code config/config.go}). */
 final class RoutingReader {
 
-  private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("an Alertmanager configuration", "route and receivers");
+  static final int MAX_NOTES = 100;
 
   private static final String BY_ALL = "...";
 
-  private final Problems problems;
-  private final Set<String> receivers = new LinkedHashSet<>();
+  private final Map<String, Receiver> receivers = new LinkedHashMap<>();
+  private final Map<String, TimeInterval> intervals = new LinkedHashMap<>();
+  private final List<Problem> notes;
+  private int routeCount;
 
-  RoutingReader(String file) {
-    this.problems = new Problems(file);
+  RoutingReader(List<Problem> notes) {
+    this.notes = new ArrayList<>(notes);
   }
 
-  Routing read(String text) throws BadFileException {
-    Route root = new Route("", List.of(), false, Grouping.DEFAULT, List.of());
-    List<Inhibition> inhibitions = new ArrayList<>();
-    YamlValue file = YamlValue.read(text, KIND, problems);
-    if (file != null) {
-      Map<String, YamlValue> fields =
-          file.fields(
-              "global",
-              "templates",
-              "route",
-              "inhibit_rules",
-              "receivers",
-              "mute_time_intervals",
-              "time_intervals");
-      items(fields, "receivers").forEach(this::receiver);
-      items(fields, "inhibit_rules").forEach(each -> inhibitions.add(inhibition(each)));
-      if (fields.containsKey("route")) {
-        root = root(fields.get("route"));
+  /** The result is valid only if no problem was reported. */
+  Optional<Routing> read(YamlValue file) {
+    Map<String, YamlValue> fields =
+        GoYaml.fields(
+            file,
+            "global",
+            "templates",
+            "route",
+            "inhibit_rules",
+            "receivers",
+            "mute_time_intervals",
+            "time_intervals",
+            "tracing",
+            "event_recorder");
+    receivers.putAll(
+        new ReceiverReader(GoYaml.entries(fields.get("global")), notes)
+            .read(items(fields, "receivers")));
+    items(fields, "mute_time_intervals").forEach(this::interval);
+    items(fields, "time_intervals").forEach(this::interval);
+    List<Inhibition> inhibitions =
+        items(fields, "inhibit_rules").stream().map(RoutingReader::inhibition).toList();
+    YamlValue route = fields.get("route");
+    if (route == null) {
+      file.reject("route is required (the root of the routing tree)");
+      return Optional.empty();
+    }
+    Route root = root(route);
+    if (receivers.values().stream().noneMatch(Receiver::delivers)) {
+      notes.add(
+          fields
+              .getOrDefault("receivers", file)
+              .problem(
+                  0,
+                  "no receiver has an integration, so nobody is notified; add one such as webhook_configs"));
+    }
+    return Optional.of(new Routing(root, inhibitions, receivers, notes.stream().sorted().toList()));
+  }
+
+  private void interval(YamlValue interval) {
+    Map<String, YamlValue> fields = GoYaml.fields(interval, "name", "time_intervals");
+    String name = GoYaml.text(fields.get("name"));
+    List<TimeInterval.Period> periods =
+        items(fields, "time_intervals").stream()
+            .map(each -> TimeIntervalReader.period(each, notes))
+            .toList();
+    if (name.isEmpty()) {
+      interval.reject("name is required; routes refer to time intervals by name");
+    } else if (intervals.putIfAbsent(name, new TimeInterval(name, periods)) != null) {
+      interval.reject("duplicate time interval name; names must be unique");
+    }
+  }
+
+  private List<TimeInterval> intervals(List<YamlValue> names) {
+    List<TimeInterval> found = new ArrayList<>();
+    for (YamlValue each : names) {
+      String name = each.text();
+      TimeInterval interval = intervals.get(name);
+      if (interval == null) {
+        String hint = Nearest.hint(name, intervals.keySet());
+        each.reject(
+            "unknown time interval "
+                + name
+                + (hint.isEmpty() ? "; define it under time_intervals" : hint));
       } else {
-        file.reject("route is required (the root of the routing tree)");
+        found.add(interval);
       }
     }
-    problems.throwIfAny();
-    return new Routing(root, inhibitions);
+    return found;
   }
 
-  private static List<YamlValue> items(Map<String, YamlValue> fields, String key) {
-    YamlValue value = fields.get(key);
-    return value == null ? List.of() : value.items();
-  }
-
-  private void receiver(YamlValue receiver) {
-    YamlValue name = receiver.entries().get("name");
-    if (name == null) {
-      receiver.reject("name is required; routes refer to receivers by name");
-    } else if (!receivers.add(name.text())) {
-      name.reject("duplicate receiver name; names must be unique");
+  private static String labelName(YamlValue value) {
+    String name = GoYaml.text(value);
+    if (name.isEmpty()) {
+      value.reject("must be a label name");
     }
+    return name;
   }
 
   private static Inhibition inhibition(YamlValue inhibition) {
     Map<String, YamlValue> fields =
-        inhibition.fields(
+        GoYaml.fields(
+            inhibition,
             "name",
             "source_matchers",
             "source_match",
@@ -82,24 +124,34 @@ final class RoutingReader {
     return new Inhibition(
         Matchers.read(fields, "source_"),
         Matchers.read(fields, "target_"),
-        items(fields, "equal").stream().map(YamlValue::text).toList());
+        items(fields, "equal").stream().map(RoutingReader::labelName).toList());
   }
 
   private Route root(YamlValue route) {
-    Route root = route(route, new Route("", List.of(), false, Grouping.DEFAULT, List.of()));
+    Route root = route(route, "", Grouping.DEFAULT);
     if (root.receiver().isEmpty()) {
       route.reject("receiver is required on the root route (the default receiver)");
     }
     if (!root.matchers().isEmpty()) {
       route.reject("the root route must not have matchers; move them to a child route");
     }
+    if (root.isContinued()) {
+      route.reject("the root route must not have continue; remove it");
+    }
+    if (!root.muteIntervals().isEmpty() || !root.activeIntervals().isEmpty()) {
+      route.reject("the root route must not have time intervals; move them to a child route");
+    }
     return root;
   }
 
   /** Reads a route, which has from the one above it what it does not say itself. */
-  private Route route(YamlValue route, Route above) {
+  private Route route(YamlValue route, String parentReceiver, Grouping parentGrouping) {
+    if (route.isEmpty()) {
+      route.reject("empty route; remove it");
+    }
     Map<String, YamlValue> fields =
-        route.fields(
+        GoYaml.fields(
+            route,
             "receiver",
             "group_by",
             "group_wait",
@@ -110,33 +162,42 @@ final class RoutingReader {
             "match",
             "match_re",
             "routes",
+            "labels",
             "mute_time_intervals",
             "active_time_intervals");
-    Grouping grouping = grouping(fields, above.grouping());
-    String receiver = receiver(fields, above.receiver());
-    boolean isContinued =
-        fields.containsKey("continue") && fields.get("continue").text().equals("true");
-    Route itself = new Route(receiver, Matchers.read(fields, ""), isContinued, grouping, List.of());
-    List<Route> below = new ArrayList<>();
-    items(fields, "routes").forEach(each -> below.add(route(each, itself)));
-    return new Route(receiver, itself.matchers(), isContinued, grouping, below);
+    Grouping grouping = grouping(fields, parentGrouping);
+    String receiver = receiver(fields, parentReceiver);
+    return new Route(
+        routeCount++,
+        receiver,
+        Matchers.read(fields, ""),
+        GoYaml.bool(fields.get("continue"), false),
+        grouping,
+        intervals(items(fields, "mute_time_intervals")),
+        intervals(items(fields, "active_time_intervals")),
+        items(fields, "routes").stream().map(each -> route(each, receiver, grouping)).toList());
   }
 
   private String receiver(Map<String, YamlValue> fields, String inherited) {
     YamlValue value = fields.get("receiver");
-    if (value == null) {
+    String name = GoYaml.text(value);
+    if (value == null || name.isEmpty()) {
       return inherited;
     }
-    String name = value.text();
-    if (!receivers.contains(name)) {
-      value.reject("unknown receiver " + name + Nearest.hint(name, receivers));
+    if (!receivers.containsKey(name)) {
+      value.reject("unknown receiver " + name + Nearest.hint(name, receivers.keySet()));
     }
     return name;
   }
 
   private static Grouping grouping(Map<String, YamlValue> fields, Grouping inherited) {
     Set<String> labels = new LinkedHashSet<>();
-    items(fields, "group_by").forEach(each -> labels.add(each.text()));
+    for (YamlValue each : items(fields, "group_by")) {
+      String name = labelName(each);
+      if (!labels.add(name) && !name.equals(BY_ALL)) {
+        each.reject("duplicate label; remove one");
+      }
+    }
     boolean isByAll = labels.contains(BY_ALL);
     YamlValue own = fields.get("group_by");
     if (own != null && isByAll && labels.size() > 1) {
@@ -157,6 +218,10 @@ final class RoutingReader {
     }
     try {
       long millis = Durations.parse(value.text());
+      if (millis > Long.MAX_VALUE / 1_000_000) {
+        value.reject("must be at most 292y");
+        return inherited;
+      }
       if (millis > 0 || key.equals("group_wait")) {
         return millis;
       }

@@ -17,7 +17,7 @@ class PagerTest {
   private static final String ONE_RECEIVER =
       """
       route: {receiver: r, group_by: [alertname]}
-      receivers: [{name: r}]
+      receivers: [{name: r, webhook_configs: [{url_file: url}]}]
       """;
 
   private final List<AlertTransition> history = new ArrayList<>();
@@ -75,7 +75,12 @@ class PagerTest {
             routes:
             - {receiver: data-page, matchers: ["{severity=page, env!=test}"]}
           - {receiver: pages, match_re: {severity: "p.*"}}
-        receivers: [{name: rest}, {name: log}, {name: data}, {name: data-page}, {name: pages}]
+        receivers:
+        - {name: rest, webhook_configs: &hook [{url_file: url}]}
+        - {name: log, webhook_configs: *hook}
+        - {name: data, webhook_configs: *hook}
+        - {name: data-page, webhook_configs: *hook}
+        - {name: pages, webhook_configs: *hook}
         """;
     fires(0, "alertname", "A", "team", "data", "severity", "page");
     fires(0, "alertname", "B", "team", "data", "severity", "page", "env", "test");

@@ -48,7 +48,7 @@ class RoutingTest {
                         "am.yml:9:17: route.routes[0].matchers[0]: must be matchers such as"
                             + " severity=\"page\" or team=~\"data|infra\", got severity",
                         "am.yml:10:22: route.routes[1].match_re.job: invalid regular"
-                            + " expression: error parsing regexp: missing closing ): `(?s)^(?:()$`",
+                            + " expression: error parsing regexp: missing closing ): `^(?:()$`",
                         "am.yml:10:40: route.routes[1].group_wait: must be a duration such as 30s"
                             + " or 1h30m, got soon",
                         "am.yml:13:9: receivers[1].name: duplicate receiver name;"
