@@ -84,6 +84,29 @@ public final class ClockMap {
     }
   }
 
+  /**
+   * Starts over after a replay, so that the replayed history lies in the past, at speed 1. It ends
+   * at the given wall time or at the creation of this map, whichever is earlier.
+   */
+  public void rebase(long wallMillis, long virtualMillis) {
+    long endMillis = Math.min(wallMillis, anchors.get(0).wallMillis);
+    anchors.clear();
+    anchors.add(new Anchor(endMillis, virtualMillis, 0));
+  }
+
+  /**
+   * The virtual time at which to evaluate a query. Beyond the present of the run, time passes at
+   * speed 1 at most: a client whose clock is a second ahead asks a second ahead at any speed.
+   */
+  long toQueryTime(long wallMillis, long nowMillis) {
+    long virtualMillis = toVirtual(wallMillis);
+    return Math.min(virtualMillis, nowMillis + Math.max(0, wallMillis - toWall(nowMillis)));
+  }
+
+  boolean isAbsolute() {
+    return anchors.equals(List.of(new Anchor(0, 0, 1)));
+  }
+
   /** What time it was in the sandbox; never less for a later time. */
   public long toVirtual(long wallMillis) {
     int next = firstAfter(wallMillis, Anchor::wallMillis);

@@ -54,7 +54,7 @@ public final class PrometheusApi {
         new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, remarks);
     RuleEndpoints rules = new RuleEndpoints(monitoring, dates, remarks);
     TargetEndpoints targets = new TargetEndpoints(monitoring, dates);
-    this.series = new SeriesEndpoints(monitoring.series(), clock);
+    this.series = new SeriesEndpoints(monitoring.series(), clock, nowMillis);
     // There is no status/flags: some releases of Grafana take whoever has it for Thanos.
     this.endpoints =
         Map.ofEntries(

@@ -43,7 +43,7 @@ final class QueryEndpoints {
     long askedMillis = parameters.time("time").orElseGet(() -> clock.toWall(nowMillis.getAsLong()));
     PromqlEngine engine = engine(parameters);
     Expr expression = expression(parameters);
-    long atMillis = clock.toVirtual(askedMillis);
+    long atMillis = clock.toQueryTime(askedMillis, nowMillis.getAsLong());
     // Only samples of a range selector have times of their own.
     LongUnaryOperator shown = millis -> millis == atMillis ? askedMillis : clock.toWall(millis);
     return result(expression, part -> engine.instant(part, series, atMillis), parameters, shown);
@@ -55,7 +55,7 @@ final class QueryEndpoints {
             parameters.requiredTime("start"),
             parameters.requiredTime("end"),
             parameters.span("step"),
-            clock::toVirtual);
+            millis -> clock.toQueryTime(millis, nowMillis.getAsLong()));
     PromqlEngine engine = engine(parameters);
     return result(
         expression(parameters),

@@ -16,17 +16,21 @@ import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /** Which series there are, and what their metrics mean. */
 final class SeriesEndpoints {
 
   private static final String MATCH = "match[]";
+  private static final long LOOKBACK_MILLIS = 5 * 60_000;
 
   private final TimeSeriesStore store;
   private final ClockMap clock;
+  private final LongSupplier nowMillis;
   private final PromqlEngine reader = new PromqlEngine(PromqlOptions.of(Mode.V3));
 
-  SeriesEndpoints(TimeSeriesStore store, ClockMap clock) {
+  SeriesEndpoints(TimeSeriesStore store, ClockMap clock, LongSupplier nowMillis) {
+    this.nowMillis = nowMillis;
     this.store = store;
     this.clock = clock;
   }
@@ -65,8 +69,13 @@ final class SeriesEndpoints {
   private NavigableSet<Labels> selected(Parameters parameters) {
     OptionalLong start = parameters.time("start");
     OptionalLong end = parameters.time("end");
-    long from = start.isPresent() ? clock.toVirtual(start.getAsLong()) : Long.MIN_VALUE;
-    long to = end.isPresent() ? clock.toVirtual(end.getAsLong()) : Long.MAX_VALUE;
+    // A wall time range of a paused or slow sandbox may contain no scrape, yet queries have
+    // results.
+    long lookback = clock.isAbsolute() ? 0 : LOOKBACK_MILLIS;
+    long now = nowMillis.getAsLong();
+    long from =
+        start.isPresent() ? clock.toQueryTime(start.getAsLong(), now) - lookback : Long.MIN_VALUE;
+    long to = end.isPresent() ? clock.toQueryTime(end.getAsLong(), now) : Long.MAX_VALUE;
     NavigableSet<Labels> selected = new TreeSet<>();
     for (List<LabelMatcher> selector : selectors(parameters)) {
       store.select(selector, from, to).stream().map(Series::labels).forEach(selected::add);

@@ -8,6 +8,7 @@ public final class SandboxStatus {
 
   private volatile @Nullable String divergence;
   private volatile @Nullable String limit;
+  private volatile long advancedAtMillis = Long.MAX_VALUE;
 
   /** Where the run differs from its stored history. */
   public Optional<String> divergence() {
@@ -17,6 +18,15 @@ public final class SandboxStatus {
   /** The limit at which the server paused it. */
   public Optional<String> limit() {
     return Optional.ofNullable(limit);
+  }
+
+  /** The wall time of the last progress on this server, or {@link Long#MAX_VALUE}. */
+  long advancedAtMillis() {
+    return advancedAtMillis;
+  }
+
+  void setAdvancedAtMillis(long wallMillis) {
+    advancedAtMillis = wallMillis;
   }
 
   void setDivergence(String text) {

@@ -295,6 +295,11 @@ public final class World implements AutoCloseable {
     clock.anchor(wallMillis, monitoring.millisAt(nowNanos()), speed);
   }
 
+  /** After a replay: the run had reached its present time by this wall time. */
+  void reachedBy(long wallMillis) {
+    clock.rebase(wallMillis, monitoring.millisAt(nowNanos()));
+  }
+
   /** The alerts that fire now. */
   Firing firing(String sandbox) {
     List<Firing.Alert> alerts = new ArrayList<>();

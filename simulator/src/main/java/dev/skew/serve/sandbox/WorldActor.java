@@ -301,6 +301,7 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
         goOn();
         return this;
       }
+      world.reachedBy(setup.status().advancedAtMillis());
       pacer.set(pacer.pace(), world.nowNanos(), wallNanos());
       tellSpeed();
     }
@@ -402,6 +403,9 @@ final class WorldActor extends AbstractBehavior<WorldActor.Command> {
           .entity()
           .tell(
               new SandboxProtocol.Marked(getContext().getSelf(), markedNanos, verifier.toStore()));
+      if (markedNanos > resumeNanos) {
+        setup.status().setAdvancedAtMillis(clock.millis());
+      }
       setup.onlooker().accept(world);
       tellSpeed();
     }
