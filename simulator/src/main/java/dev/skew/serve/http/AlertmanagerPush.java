@@ -1,114 +1,125 @@
 package dev.skew.serve.http;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.serve.http.AlertOutbox.Entry;
+import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.Firing;
-import dev.skew.serve.sandbox.Firing.Alert;
 import java.io.ByteArrayOutputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Clock;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a real Alertmanager what fires in sandboxes, as a Prometheus does: when it changes, and
- * again before it would count as over. Each alert has the label {@code sandbox} besides its own.
+ * Sends the alerts of sandboxes to a real Alertmanager, as Prometheus does: on every change, and
+ * again before they expire. Each alert gets the label {@code sandbox}.
  */
-final class AlertmanagerPush implements Consumer<Firing> {
+final class AlertmanagerPush implements AlertSink {
+
+  /** How often {@link #flush} must be called. */
+  static final Duration FLUSH_INTERVAL = Duration.ofMillis(250);
 
   private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerPush.class);
+  private static final String SANDBOX = "sandbox";
 
-  private static final Duration REPEAT = Duration.ofMinutes(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private final Map<String, AlertOutbox> outboxes = new LinkedHashMap<>();
+  private final AlertmanagerClient client;
+  private final InstantSource clock;
 
-  /** What is not repeated for so long is over, even if nobody is left to say so. */
-  private static final Duration VALID = REPEAT.multipliedBy(4);
-
-  private final HttpClient client = HttpClient.newHttpClient();
-  private final Map<String, Told> told = new ConcurrentHashMap<>();
-  private final URI alerts;
-  private final Clock clock;
-
-  private record Told(List<Alert> alerts, Instant at) {}
-
-  /**
-   * @param server as {@code http://alertmanager:9093}
-   */
-  AlertmanagerPush(URI server, Clock clock) {
-    this.alerts = server.resolve("/api/v2/alerts");
+  AlertmanagerPush(AlertmanagerClient client, InstantSource clock) {
+    this.client = client;
     this.clock = clock;
   }
 
-  /** Comes about once a second from each sandbox that moves. */
   @Override
-  public void accept(Firing firing) {
-    Told last = told.getOrDefault(firing.sandbox(), new Told(List.of(), Instant.EPOCH));
+  public synchronized void accept(Firing firing) {
+    outbox(firing.sandbox()).update(firing.alerts(), clock.instant());
+  }
+
+  @Override
+  public synchronized void onReleased(String sandbox) {
+    AlertOutbox outbox = outboxes.get(sandbox);
+    if (outbox != null) {
+      outbox.release(clock.instant());
+    }
+  }
+
+  @Override
+  public synchronized void onDeleted(String sandbox) {
+    outbox(sandbox).delete(clock.instant());
+  }
+
+  private AlertOutbox outbox(String sandbox) {
+    return outboxes.computeIfAbsent(sandbox, id -> new AlertOutbox());
+  }
+
+  /** Starts the requests that are due, and completes when they have succeeded or failed. */
+  synchronized CompletionStage<Void> flush() {
     Instant now = clock.instant();
-    boolean isNews = !last.alerts().equals(firing.alerts());
-    boolean isDue = !firing.alerts().isEmpty() && last.at().plus(REPEAT).isBefore(now);
-    if (isNews || isDue) {
-      told.put(firing.sandbox(), new Told(firing.alerts(), now));
-      List<Alert> over = new ArrayList<>(last.alerts());
-      over.removeAll(firing.alerts());
-      send(firing, over, now);
+    outboxes.values().removeIf(each -> each.isExpired(now));
+    List<CompletableFuture<Void>> requests = new ArrayList<>();
+    outboxes.forEach(
+        (sandbox, outbox) -> {
+          List<Entry> batch = outbox.nextBatch(now);
+          if (!batch.isEmpty()) {
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            Bodies.writeArray(body, batch.stream().map(each -> fields(sandbox, each)).toList());
+            requests.add(
+                client
+                    .post(body.toByteArray())
+                    .thenAccept(failure -> onResult(sandbox, outbox, batch, failure))
+                    .toCompletableFuture());
+          }
+        });
+    return CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private synchronized void onResult(
+      String sandbox, AlertOutbox outbox, List<Entry> batch, Optional<String> failure) {
+    if (failure.isEmpty()) {
+      if (outbox.isFailing()) {
+        LOG.atInfo().addKeyValue(SANDBOX, sandbox).log("Alertmanager accepts alerts again");
+      }
+      outbox.onAccepted(batch, clock.instant());
+    } else {
+      if (!outbox.isFailing()) {
+        LOG.atWarn()
+            .addKeyValue(SANDBOX, sandbox)
+            .log("failed to send alerts to Alertmanager at {}; retrying", failure.get());
+      }
+      outbox.onFailed(clock.instant());
     }
   }
 
-  private void send(Firing firing, List<Alert> over, Instant now) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    Bodies.writeArray(
-        body,
-        Stream.concat(
-                firing.alerts().stream().map(each -> fields(firing, each, now.plus(VALID))),
-                over.stream().map(each -> fields(firing, each, now)))
-            .toList());
-    HttpRequest request =
-        HttpRequest.newBuilder(alerts)
-            .timeout(PATIENCE)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
-            .build();
-    CompletableFuture<Void> unused =
-        client
-            .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-            .handle((response, failure) -> failure == null && response.statusCode() < 300)
-            .thenAccept(isTaken -> onAnswer(firing.sandbox(), isTaken));
-  }
-
-  private void onAnswer(String sandbox, boolean isTaken) {
-    if (!isTaken) {
-      told.remove(sandbox); // it is told again a second later
-      LOG.atWarn()
-          .addKeyValue("sandbox", sandbox)
-          .log("failed to send alerts to Alertmanager at {}", alerts);
+  private static Bodies.Fields fields(String sandbox, Entry entry) {
+    Map<String, String> labels = new LinkedHashMap<>(entry.alert().labels().toMap());
+    String own = labels.put(SANDBOX, sandbox);
+    if (own != null) {
+      labels.put("exported_" + SANDBOX, own);
     }
-  }
-
-  private static Bodies.Fields fields(Firing firing, Alert alert, Instant end) {
     return json -> {
-      json.writeObjectFieldStart("labels");
-      for (Map.Entry<String, String> label : alert.labels().toMap().entrySet()) {
-        json.writeStringField(label.getKey(), label.getValue());
-      }
-      json.writeStringField("sandbox", firing.sandbox());
-      json.writeEndObject();
-      json.writeObjectFieldStart("annotations");
-      for (Map.Entry<String, String> annotation : alert.annotations().entrySet()) {
-        json.writeStringField(annotation.getKey(), annotation.getValue());
-      }
-      json.writeEndObject();
-      json.writeStringField("startsAt", alert.startsAt().toString());
-      json.writeStringField("endsAt", end.toString());
+      writeMap(json, "labels", labels);
+      writeMap(json, "annotations", entry.alert().annotations());
+      json.writeStringField("startsAt", entry.alert().startsAt().toString());
+      json.writeStringField("endsAt", entry.endsAt().toString());
     };
+  }
+
+  private static void writeMap(JsonGenerator json, String field, Map<String, String> map)
+      throws IOException {
+    json.writeObjectFieldStart(field);
+    for (Map.Entry<String, String> each : map.entrySet()) {
+      json.writeStringField(each.getKey(), each.getValue());
+    }
+    json.writeEndObject();
   }
 }

@@ -21,6 +21,7 @@ public record HttpSettings(
     Path scenarios,
     String runbooks,
     String alertmanager,
+    String alertmanagerToken,
     Limits limits) {
 
   /** How much of anything there may be. */
@@ -38,6 +39,7 @@ public record HttpSettings(
         Path.of(skew.getString("scenarios")),
         skew.getString("runbooks"),
         skew.getString("alertmanager"),
+        skew.getString("alertmanager-token"),
         new Limits(
             limits.getInt("sandboxes"),
             limits.getInt("nodes"),
@@ -45,6 +47,12 @@ public record HttpSettings(
             limits.getInt("streams"),
             limits.getInt("command-rate"),
             limits.getDuration("query-time")));
+  }
+
+  /** Omits the settings that hold credentials. */
+  @Override
+  public String toString() {
+    return "HttpSettings[" + host + ":" + port + "]";
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.skew.rehearse.maturity.PastRun;
 import dev.skew.rehearse.maturity.PastRun.Met;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,15 +39,31 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
   private static final long SHORTEST_NANOS = 60_000_000_000L;
 
   /** Keeps a sandbox that is over; what fails is tried once more when it is deleted. */
-  void keepOver(String id) {
+  void keepOver(String id, BooleanSupplier isStopping) {
     keep(id)
         .thenCompose(new FinalScores(sandboxes)::of)
         .whenComplete(
             (kept, failure) -> {
-              if (failure != null) {
-                LOG.warn("failed to store the results of sandbox {}", id, failure);
+              if (failure != null && !isStopping.getAsBoolean()) {
+                report(id, failure);
               }
             });
+  }
+
+  /**
+   * A deletion stores the results itself, and a sandbox that was unloaded does on its next load.
+   */
+  private static void report(String id, Throwable failure) {
+    SandboxException known = SandboxException.in(failure).orElse(null);
+    if (known == null) {
+      LOG.warn("failed to store the results of sandbox {}", id, failure);
+      return;
+    }
+    switch (known.kind()) {
+      case UNKNOWN, MOVED, UNAVAILABLE ->
+          LOG.debug("sandbox {} was closed before it was scored", id);
+      default -> LOG.warn("failed to store the results of sandbox {}: {}", id, known.getMessage());
+    }
   }
 
   /** Keeps what a sandbox leaves behind; the second time nothing is done. */

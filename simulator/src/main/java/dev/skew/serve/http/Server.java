@@ -9,8 +9,8 @@ import dev.skew.serve.cluster.SharedSandboxes;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.Directory;
-import dev.skew.serve.sandbox.Firing;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Shelf;
@@ -23,11 +23,11 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -69,14 +69,24 @@ public final class Server {
     String url = cluster.map(ClusterSettings::url).orElse("");
     JournalSettings journal = JournalSettings.from(config);
     MemoryBudget budget = MemoryBudget.of(config.getConfig("skew.limits"));
+    Optional<AlertmanagerPush> push = push(settings);
     Closeable claim = claimAndMigrate(journal);
     CompletableFuture<RunKeeper> built = new CompletableFuture<>();
     ActorSystem<Void> system =
         system(
             Behaviors.setup(
                 context -> {
+                  CoordinatedShutdown shutdown = CoordinatedShutdown.get(context.getSystem());
                   Worlds worlds =
-                      worlds(settings, runbooks, budget, id -> built.join().keepOver(id));
+                      new Worlds(
+                          Clock.systemUTC(),
+                          runbooks,
+                          alertSink(push, context),
+                          id ->
+                              built
+                                  .join()
+                                  .keepOver(id, () -> shutdown.getShutdownReason().isPresent()),
+                          budget);
                   Team team = team(context, cluster.isPresent());
                   built.complete(
                       new RunKeeper(
@@ -125,14 +135,33 @@ public final class Server {
     }
   }
 
-  private static Worlds worlds(
-      HttpSettings settings, List<Runbook> runbooks, MemoryBudget budget, Consumer<String> onOver) {
-    Clock clock = Clock.systemUTC();
-    Consumer<Firing> pager =
-        settings.alertmanager().isEmpty()
-            ? firing -> {}
-            : new AlertmanagerPush(URI.create(settings.alertmanager()), clock);
-    return new Worlds(clock, runbooks, pager, onOver, budget);
+  private static Optional<AlertmanagerPush> push(HttpSettings settings) {
+    return settings.alertmanager().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new AlertmanagerPush(
+                new AlertmanagerClient(settings.alertmanager(), settings.alertmanagerToken()),
+                Clock.systemUTC()));
+  }
+
+  /** Flushes periodically, and once more at shutdown for the resolves of a last deletion. */
+  private static AlertSink alertSink(
+      Optional<AlertmanagerPush> configured, ActorContext<Void> context) {
+    if (configured.isEmpty()) {
+      return firing -> {};
+    }
+    AlertmanagerPush push = configured.get();
+    Duration interval = AlertmanagerPush.FLUSH_INTERVAL;
+    context
+        .getSystem()
+        .scheduler()
+        .scheduleWithFixedDelay(interval, interval, push::flush, context.getExecutionContext());
+    CoordinatedShutdown.get(context.getSystem())
+        .addTask(
+            CoordinatedShutdown.PhaseServiceStop(),
+            "flush-alerts",
+            () -> push.flush().thenApply(sent -> Done.done()));
+    return push;
   }
 
   /** One for all servers of a cluster. */

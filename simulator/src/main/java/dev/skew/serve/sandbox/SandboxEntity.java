@@ -29,6 +29,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -132,6 +133,7 @@ public final class SandboxEntity
   public SignalHandler<SandboxState> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(RecoveryCompleted.instance(), this::onRecovered)
+        .onSignal(PostStop.instance(), state -> worlds.alerts().onReleased(id))
         .onSignal(JournalPersistFailed.class, (state, failed) -> onNotStored())
         .build();
   }
@@ -416,6 +418,7 @@ public final class SandboxEntity
         .thenRun(
             () -> {
               unload();
+              worlds.alerts().onDeleted(id);
               failure = null;
               command.replyTo().tell(StatusReply.success(id));
               leaveSoon();
@@ -447,6 +450,9 @@ public final class SandboxEntity
     if (failed.world().equals(world)) {
       unload();
       failure = failed.reason().kind() == Kind.UNAVAILABLE ? null : failed.reason();
+      if (failure != null) {
+        worlds.alerts().onReleased(id);
+      }
     }
     return Effect().none();
   }

@@ -35,7 +35,7 @@ public final class Worlds {
   private final Clock clock;
   private final MemoryBudget budget;
   private final List<Runbook> runbooks;
-  private final Consumer<Firing> pager;
+  private final AlertSink pager;
   private final Consumer<String> onOver;
 
   /**
@@ -47,7 +47,7 @@ public final class Worlds {
   public Worlds(
       Clock clock,
       List<Runbook> runbooks,
-      Consumer<Firing> pager,
+      AlertSink pager,
       Consumer<String> onOver,
       MemoryBudget budget) {
     this.budget = budget;
@@ -55,6 +55,10 @@ public final class Worlds {
     this.runbooks = List.copyOf(runbooks);
     this.pager = pager;
     this.onOver = onOver;
+  }
+
+  AlertSink alerts() {
+    return pager;
   }
 
   /** Why this server cannot open a stored sandbox. Parses it, and runs nothing. */
@@ -99,6 +103,9 @@ public final class Worlds {
           // Opening an old sandbox must not send its alerts again.
           if (world.nowNanos() > state.reachedNanos()) {
             pager.accept(world.firing(id));
+          }
+          if (world.isOver()) {
+            pager.onReleased(id);
           }
           if (world.isOver() && state.score() == null) {
             onOver.accept(id);

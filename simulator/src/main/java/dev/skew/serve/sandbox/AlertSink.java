@@ -1,0 +1,15 @@
+package dev.skew.serve.sandbox;
+
+/** Receives the alerts of the sandboxes on this server. Its methods must not block. */
+@FunctionalInterface
+public interface AlertSink {
+
+  /** Called about once a second while a sandbox advances. Holds until the next call. */
+  void accept(Firing firing);
+
+  /** The run has ended or failed, or the sandbox has moved to another server. */
+  default void onReleased(String sandbox) {}
+
+  /** The sandbox was deleted. One more call of {@link #accept} may follow. */
+  default void onDeleted(String sandbox) {}
+}
