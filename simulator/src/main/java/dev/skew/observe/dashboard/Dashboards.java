@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.SeriesSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Every dashboard, by name. */
 public final class Dashboards {
@@ -23,7 +24,19 @@ public final class Dashboards {
           new LogicalClocks(),
           new RetryStorm());
 
-  private final PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
+  private final PromqlEngine engine;
+  private final UnaryOperator<String> adapt;
+
+  /** Dashboards for the default monitoring profile. */
+  public Dashboards() {
+    this(new PromqlEngine(PromqlOptions.of(Mode.V3)), query -> query);
+  }
+
+  /** Dashboards whose queries are rewritten before they are evaluated. */
+  public Dashboards(PromqlEngine engine, UnaryOperator<String> adapt) {
+    this.engine = engine;
+    this.adapt = adapt;
+  }
 
   /** What there is: titles by name, in the order in which somebody on call would look. */
   public static Map<String, String> titles() {
@@ -39,7 +52,17 @@ public final class Dashboards {
    * @throws IllegalArgumentException for a name that is none of {@link #titles}
    */
   public DashboardView view(String name, SeriesSource series, long atMillis) {
-    return view(name, new Readings(engine, series, atMillis), atMillis);
+    return view(name, series, atMillis, adapt);
+  }
+
+  DashboardView view(
+      String name, SeriesSource series, long atMillis, UnaryOperator<String> shownQuery) {
+    return view(
+        name,
+        new Readings(
+            query -> engine.instant(engine.parse(adapt.apply(query)), series, atMillis),
+            shownQuery),
+        atMillis);
   }
 
   /** A dashboard from the figures that it once had, by their queries. */

@@ -1,10 +1,8 @@
 package dev.skew.observe.dashboard;
 
-import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.PromqlResult.Sample;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Asks for the figures of a dashboard at its instant. */
 final class Readings {
@@ -26,12 +25,15 @@ final class Readings {
 
   private final Function<String, PromqlResult> source;
 
+  private final UnaryOperator<String> shownQuery;
+
   private Readings(Function<String, PromqlResult> source) {
-    this.source = source;
+    this(source, query -> query);
   }
 
-  Readings(PromqlEngine engine, SeriesSource series, long atMillis) {
-    this(query -> engine.instant(engine.parse(query), series, atMillis));
+  Readings(Function<String, PromqlResult> source, UnaryOperator<String> shownQuery) {
+    this.source = source;
+    this.shownQuery = shownQuery;
   }
 
   /** Figures that were asked for before, by their queries. */
@@ -55,7 +57,7 @@ final class Readings {
   }
 
   Figure figure(Unit unit, Limits limits, String query) {
-    return new Figure(value(query), unit, limits, query);
+    return new Figure(value(query), unit, limits, shownQuery.apply(query));
   }
 
   /** A figure for each series that a query gives, by what a label or more of it say. */
@@ -63,7 +65,9 @@ final class Readings {
       Function<Labels, String> name, Unit unit, Limits limits, String query) {
     Map<String, Figure> figures = new TreeMap<>();
     for (Sample sample : samples(source.apply(query))) {
-      figures.put(name.apply(sample.labels()), new Figure(sample.value(), unit, limits, query));
+      figures.put(
+          name.apply(sample.labels()),
+          new Figure(sample.value(), unit, limits, shownQuery.apply(query)));
     }
     return figures;
   }

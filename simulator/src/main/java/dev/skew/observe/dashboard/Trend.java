@@ -30,10 +30,15 @@ public final class Trend {
 
   /** The figures of all dashboards for every day at one instant, by their queries. */
   public static Map<String, Double> figures(SeriesSource series, long atMillis) {
-    Dashboards dashboards = new Dashboards();
+    return figures(new Dashboards(), series, atMillis);
+  }
+
+  /** The same under a monitoring profile. The keys do not depend on the profile. */
+  public static Map<String, Double> figures(
+      Dashboards dashboards, SeriesSource series, long atMillis) {
     Map<String, Double> figures = new TreeMap<>();
     for (String name : DASHBOARDS) {
-      for (Panel panel : dashboards.view(name, series, atMillis).panels()) {
+      for (Panel panel : dashboards.view(name, series, atMillis, query -> query).panels()) {
         for (Row row : panel.rows()) {
           row.figures().stream()
               .filter(Figure::isKnown)

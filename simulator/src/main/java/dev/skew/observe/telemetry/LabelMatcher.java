@@ -1,7 +1,6 @@
 package dev.skew.observe.telemetry;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -58,20 +57,12 @@ public final class LabelMatcher {
    */
   public static LabelMatcher of(Kind kind, String name, String value, boolean dotAll) {
     boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
-    return new LabelMatcher(kind, name, value, literal ? null : compile(value, dotAll));
+    return new LabelMatcher(
+        kind, name, value, literal ? null : AnchoredRegex.compile(value, dotAll));
   }
 
   public static LabelMatcher equal(String name, String value) {
     return of(Kind.EQUAL, name, value);
-  }
-
-  private static Pattern compile(String expression, boolean dotAll) {
-    try {
-      return Pattern.compile("^(?:" + expression + ")$", dotAll ? Pattern.DOTALL : 0);
-    } catch (PatternSyntaxException e) {
-      // As Prometheus words it, with the anchors that it was given.
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
   }
 
   public Kind kind() {
@@ -120,6 +111,6 @@ public final class LabelMatcher {
   /** As PromQL writes it: {@code job=~"etcd|store"}. */
   @Override
   public String toString() {
-    return name + kind.operator() + Labels.quoted(value);
+    return Labels.printedName(name) + kind.operator() + Labels.quoted(value);
   }
 }

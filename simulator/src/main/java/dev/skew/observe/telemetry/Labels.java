@@ -191,18 +191,39 @@ public final class Labels implements Comparable<Labels> {
   /** As PromQL writes a series: {@code up{job="etcd"}}. */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder(metric());
+    StringBuilder text = new StringBuilder();
     List<String> inBraces = new ArrayList<>();
+    if (metric().isEmpty() || isLegacyName(metric().replace(':', '_'))) {
+      text.append(metric());
+    } else {
+      inBraces.add(quoted(metric()));
+    }
     forEach(
         (name, value) -> {
           if (!name.equals(NAME)) {
-            inBraces.add(name + "=" + quoted(value));
+            inBraces.add(printedName(name) + "=" + quoted(value));
           }
         });
     if (!inBraces.isEmpty() || text.isEmpty()) {
       text.append('{').append(String.join(", ", inBraces)).append('}');
     }
     return text.toString();
+  }
+
+  /** Whether Prometheus 2 accepts the label name, so that it needs no quotes. */
+  public static boolean isLegacyName(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      char c = name.charAt(i);
+      boolean isLetter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
+      if (!isLetter && (i == 0 || c < '0' || c > '9')) {
+        return false;
+      }
+    }
+    return !name.isEmpty();
+  }
+
+  static String printedName(String name) {
+    return isLegacyName(name) ? name : quoted(name);
   }
 
   static String quoted(String value) {

@@ -27,14 +27,14 @@ final class ScrapeReport {
             .toList();
   }
 
-  void write(long atMillis, boolean isUp, double seconds, int samples, int added) {
-    double[] values = {isUp ? 1 : 0, seconds, samples, samples, added};
+  void write(long atMillis, boolean isUp, double seconds, int samples, int kept, int added) {
+    double[] values = {isUp ? 1 : 0, seconds, samples, kept, added};
     for (int i = 0; i < values.length; i++) {
-      store.add(series.get(i), atMillis, values[i]);
+      store.offer(series.get(i), atMillis, values[i]);
     }
   }
 
   void end(long atMillis) {
-    series.forEach(each -> store.add(each, atMillis, Samples.STALE));
+    series.forEach(each -> store.offer(each, atMillis, Samples.STALE));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.observe.telemetry;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -9,12 +10,38 @@ import java.util.function.Supplier;
  *     series of the target gets them
  * @param exporter what it says, when it can be asked
  * @param request asks for the metrics at this moment
+ * @param config empty to use the settings of the scraper
  */
-public record ScrapeTarget(Labels labels, Exporter exporter, Supplier<ScrapeAnswer> request) {
+public record ScrapeTarget(
+    Labels labels,
+    Exporter exporter,
+    Supplier<ScrapeAnswer> request,
+    Optional<TargetConfig> config) {
 
   public ScrapeTarget {
-    if (!labels.has("job") || !labels.has("instance")) {
+    if (config.isEmpty() && (!labels.has("job") || !labels.has("instance"))) {
       throw new IllegalArgumentException("a target needs a job and an instance, got " + labels);
     }
+  }
+
+  /** A target that uses the settings of the scraper. */
+  public ScrapeTarget(Labels labels, Exporter exporter, Supplier<ScrapeAnswer> request) {
+    this(labels, exporter, request, Optional.empty());
+  }
+
+  /** The labels that identify it to the scraper. Relabeling does not change them. */
+  public Labels identity() {
+    return config.map(TargetConfig::identity).orElse(labels);
+  }
+
+  TargetConfig configOr(ScrapeSettings settings) {
+    return config.orElseGet(
+        () ->
+            new TargetConfig(
+                labels,
+                settings.intervalNanos(),
+                settings.timeoutNanos(),
+                false,
+                Optional.empty()));
   }
 }

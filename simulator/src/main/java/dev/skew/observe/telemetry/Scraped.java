@@ -1,7 +1,7 @@
 package dev.skew.observe.telemetry;
 
 import java.util.Arrays;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What one call of an exporter becomes in the store. */
 final class Scraped {
@@ -9,19 +9,20 @@ final class Scraped {
   private final Metric metric;
   private final Labels labels;
   private final double[] bounds;
-  private final StoredSeries[] series;
+  private final @Nullable StoredSeries[] series;
 
   /**
    * What a call names, and where that goes.
    *
    * @param bounds of a histogram's buckets; none for a sample
-   * @param series one, or those of the buckets, the sum and the count
+   * @param series one, or those of the buckets, the sum and the count; null where relabeling drops
+   *     one
    */
-  Scraped(Metric metric, Labels labels, double[] bounds, List<StoredSeries> series) {
+  Scraped(Metric metric, Labels labels, double[] bounds, @Nullable StoredSeries[] series) {
     this.metric = metric;
     this.labels = labels;
     this.bounds = bounds;
-    this.series = series.toArray(StoredSeries[]::new);
+    this.series = series;
   }
 
   /** Whether it is the same; exporters hand the same objects over again, so that is quick. */
@@ -39,24 +40,24 @@ final class Scraped {
   /** What an exporter may say only once at a time. */
   record Key(String metric, Labels labels) {}
 
-  StoredSeries series(int index) {
+  @Nullable StoredSeries series(int index) {
     return series[index];
   }
 
-  long lastMillis() {
-    return series[0].lastMillis();
-  }
-
+  /** Skips series that already have a sample at this time. */
   void add(TimeSeriesStore store, long atMillis, double value) {
     for (StoredSeries each : series) {
-      store.add(each, atMillis, value);
+      if (each != null) {
+        store.offer(each, atMillis, value);
+      }
     }
   }
 
   /** Looks its series up again: a store forgets those that ended long ago. */
   void renew(TimeSeriesStore store) {
     for (int i = 0; i < series.length; i++) {
-      series[i] = store.series(series[i].labels());
+      StoredSeries old = series[i];
+      series[i] = old == null ? null : store.series(old.labels());
     }
   }
 }

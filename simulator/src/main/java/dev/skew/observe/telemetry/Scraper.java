@@ -40,7 +40,7 @@ public final class Scraper {
    * @throws IllegalArgumentException when there is one with the same labels
    */
   public void add(ScrapeTarget target, long nowNanos) {
-    TargetLoop known = loops.get(target.labels());
+    TargetLoop known = loops.get(target.identity());
     if (known != null) {
       if (!known.isLeaving()) {
         throw new IllegalArgumentException("target " + target.labels() + " already exists");
@@ -49,8 +49,8 @@ public final class Scraper {
       return;
     }
     TargetLoop loop = new TargetLoop(target, store, settings, added++);
-    loop.setDueNanos(firstAfter(nowNanos, target.labels()));
-    loops.put(target.labels(), loop);
+    loop.setDueNanos(firstAfter(nowNanos, loop.config()));
+    loops.put(target.identity(), loop);
     due.add(loop);
   }
 
@@ -83,10 +83,10 @@ public final class Scraper {
       long atMillis = startMillis + loop.dueNanos() / SimTime.MILLISECOND;
       if (loop.isLeaving()) {
         loop.end(atMillis);
-        loops.remove(loop.labels());
+        loops.remove(loop.config().identity());
       } else {
         loop.scrape(atMillis);
-        loop.setDueNanos(loop.dueNanos() + settings.intervalNanos());
+        loop.setDueNanos(loop.dueNanos() + loop.config().intervalNanos());
         due.add(loop);
       }
     }
@@ -96,15 +96,49 @@ public final class Scraper {
   public List<TargetStatus> targets() {
     return loops.values().stream()
         .filter(loop -> !loop.isLeaving())
+        .sorted(Comparator.comparingLong(TargetLoop::sequence))
         .map(TargetLoop::status)
         .sorted(Comparator.comparing(TargetStatus::labels))
         .toList();
   }
 
+  /** The series as they would be stored if the target exposed them, without dropped ones. */
+  public List<Labels> storedAs(ScrapeTarget target, List<Labels> exposed) {
+    TargetConfig config = target.configOr(settings);
+    SeriesNames names =
+        new SeriesNames(target.labels(), settings.normalizesBounds(), config.honorLabels());
+    try {
+      return exposed.stream()
+          .map(series -> names.named(series.metric(), series))
+          .map(config::relabel)
+          .filter(series -> !series.isEmpty())
+          .toList();
+    } catch (IllegalArgumentException e) {
+      return List.of(); // The scrape would fail.
+    }
+  }
+
+  /** The scraped metrics of which relabeling has left no series, sorted by name. */
+  public List<String> droppedMetrics() {
+    return loops.values().stream()
+        .flatMap(loop -> loop.droppedMetrics().stream())
+        .distinct()
+        .filter(
+            name ->
+                store
+                    .select(
+                        List.of(LabelMatcher.equal(Labels.NAME, name)),
+                        Long.MIN_VALUE,
+                        Long.MAX_VALUE)
+                    .isEmpty())
+        .sorted()
+        .toList();
+  }
+
   /** Scrapes keep to the same parts of an interval of the calendar, whenever the server began. */
-  private long firstAfter(long nowNanos, Labels target) {
-    long intervalMillis = settings.intervalNanos() / SimTime.MILLISECOND;
-    long offset = Math.floorMod(hash(target) ^ settings.offsetSeed(), intervalMillis);
+  private long firstAfter(long nowNanos, TargetConfig target) {
+    long intervalMillis = target.intervalNanos() / SimTime.MILLISECOND;
+    long offset = Math.floorMod(hash(target.identity()) ^ settings.offsetSeed(), intervalMillis);
     long nowMillis = startMillis + Math.floorDiv(nowNanos, SimTime.MILLISECOND);
     long wait = Math.floorMod(offset - nowMillis - 1, intervalMillis) + 1;
     return (nowMillis - startMillis + wait) * SimTime.MILLISECOND;

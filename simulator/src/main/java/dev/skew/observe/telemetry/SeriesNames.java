@@ -16,11 +16,13 @@ final class SeriesNames {
 
   private final Labels target;
   private final boolean normalizesBounds;
+  private final boolean honorLabels;
 
   /** Peers have histograms of the same bounds, and a number takes long to write. */
   private final Map<Double, String> bounds = new HashMap<>(); // never iterated
 
-  SeriesNames(Labels target, boolean normalizesBounds) {
+  SeriesNames(Labels target, boolean normalizesBounds, boolean honorLabels) {
+    this.honorLabels = honorLabels;
     this.target = target;
     this.normalizesBounds = normalizesBounds;
   }
@@ -46,8 +48,12 @@ final class SeriesNames {
     return normalizesBounds ? FloatText.bound(bound) : FloatText.general(bound);
   }
 
-  private Labels named(String name, Labels exposed) {
+  Labels named(String name, Labels exposed) {
     Map<String, String> all = exposed.toMap();
+    if (honorLabels) {
+      target.forEach(all::putIfAbsent);
+      return Labels.of(all).with(Labels.NAME, name);
+    }
     List<String> taken = new ArrayList<>(target.names());
     taken.removeIf(label -> !exposed.has(label));
     taken.sort(Comparator.comparingInt(String::length));

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ final class TargetLoop implements MetricSink {
   private ScrapeTarget target;
   private final TimeSeriesStore store;
   private final SeriesNames names;
-  private final ScrapeSettings settings;
+  private final TargetConfig config;
   private final ScrapeReport report;
   private final long sequence;
   private long dueNanos;
@@ -35,15 +37,25 @@ final class TargetLoop implements MetricSink {
   private boolean hasEnded;
   private long atMillis;
   private int samples;
+  private int samplesKept;
   private int seriesAdded;
   private TargetStatus.@Nullable Scrape lastScrape;
+
+  /** Relabeled samples wait here, because one invalid series fails the whole scrape. */
+  private final List<Pending> pending = new ArrayList<>();
+
+  private record Pending(StoredSeries series, double value) {}
+
+  private boolean isInvalid;
+  private final Set<String> droppedMetrics = new TreeSet<>();
 
   TargetLoop(ScrapeTarget target, TimeSeriesStore store, ScrapeSettings settings, long sequence) {
     this.target = target;
     this.store = store;
-    this.settings = settings;
+    this.config = target.configOr(settings);
     this.sequence = sequence;
-    this.names = new SeriesNames(target.labels(), settings.normalizesBounds());
+    this.names =
+        new SeriesNames(target.labels(), settings.normalizesBounds(), config.honorLabels());
     this.report = new ScrapeReport(target.labels(), store);
   }
 
@@ -70,12 +82,17 @@ final class TargetLoop implements MetricSink {
     isLeaving = false;
   }
 
-  Labels labels() {
-    return target.labels();
+  TargetConfig config() {
+    return config;
+  }
+
+  /** The metrics of which relabeling has dropped or renamed a series. */
+  Set<String> droppedMetrics() {
+    return droppedMetrics;
   }
 
   TargetStatus status() {
-    return new TargetStatus(target.labels(), lastScrape);
+    return new TargetStatus(target.labels(), lastScrape, config);
   }
 
   boolean isLeaving() {
@@ -86,19 +103,19 @@ final class TargetLoop implements MetricSink {
   void scrape(long nowMillis) {
     atMillis = nowMillis;
     samples = 0;
+    samplesKept = 0;
     seriesAdded = 0;
     ScrapeAnswer answer = target.request().get();
-    boolean isInTime = answer.afterNanos() <= settings.timeoutNanos();
-    boolean isUp = answer.kind() == Kind.PAGE && isInTime;
-    if (isUp) {
-      collect();
-    } else {
+    boolean isInTime = answer.afterNanos() <= config.timeoutNanos();
+    boolean isUp = answer.kind() == Kind.PAGE && isInTime && collect();
+    if (!isUp) {
       endSeries();
     }
-    long waitedNanos = Math.min(answer.afterNanos(), settings.timeoutNanos());
-    lastScrape =
-        new TargetStatus.Scrape(atMillis, waitedNanos, isInTime ? answer.kind() : Kind.SILENCE);
-    report.write(atMillis, isUp, (double) waitedNanos / SimTime.SECOND, samples, seriesAdded);
+    long waitedNanos = Math.min(answer.afterNanos(), config.timeoutNanos());
+    Kind outcome = answer.kind() == Kind.PAGE && !isUp ? Kind.REFUSAL : answer.kind();
+    lastScrape = new TargetStatus.Scrape(atMillis, waitedNanos, isInTime ? outcome : Kind.SILENCE);
+    report.write(
+        atMillis, isUp, (double) waitedNanos / SimTime.SECOND, samples, samplesKept, seriesAdded);
   }
 
   /** Ends every series of the target, those about it as well. */
@@ -108,14 +125,21 @@ final class TargetLoop implements MetricSink {
     report.end(atMillis);
   }
 
-  private void collect() {
+  /** Returns whether all series were valid and have been stored. */
+  private boolean collect() {
     if (hasEnded) {
       last.forEach(each -> each.renew(store));
     }
     next = 0;
     places.clear();
     current.clear();
+    pending.clear();
+    isInvalid = false;
     target.exporter().collect(this);
+    if (isInvalid) {
+      return false;
+    }
+    pending.forEach(each -> store.offer(each.series(), atMillis, each.value()));
     if (!hasEnded) {
       endVanished();
     }
@@ -123,17 +147,14 @@ final class TargetLoop implements MetricSink {
     List<Scraped> old = last;
     last = current;
     current = old;
+    return true;
   }
 
   private void endVanished() {
     if (places.isEmpty() && current.size() == last.size()) {
       return;
     }
-    for (Scraped each : last) {
-      if (each.lastMillis() < atMillis) {
-        each.add(store, atMillis, Samples.STALE);
-      }
-    }
+    last.forEach(each -> each.add(store, atMillis, Samples.STALE));
   }
 
   /** A failed scrape ends what the last good one began, once. */
@@ -162,9 +183,17 @@ final class TargetLoop implements MetricSink {
     put(scraped.series(counts.length + 1), (double) total);
   }
 
-  private void put(StoredSeries series, double value) {
-    store.add(series, atMillis, value);
+  private void put(@Nullable StoredSeries series, double value) {
     samples++;
+    if (series == null) {
+      return;
+    }
+    samplesKept++;
+    if (config.metricRelabeling().isPresent()) {
+      pending.add(new Pending(series, value));
+    } else {
+      store.offer(series, atMillis, value);
+    }
   }
 
   private Scraped find(Metric metric, Labels labels, double[] bounds) {
@@ -198,7 +227,29 @@ final class TargetLoop implements MetricSink {
             ? names.ofHistogram(metric, labels, bounds)
             : List.of(names.ofSample(metric, labels));
     store.declare(metric);
-    seriesAdded += all.size();
-    return new Scraped(metric, labels, bounds, all.stream().map(store::series).toList());
+    @Nullable StoredSeries[] series = new StoredSeries[all.size()];
+    for (int i = 0; i < series.length; i++) {
+      Labels relabeled = relabel(all.get(i));
+      if (!relabeled.metric().equals(all.get(i).metric())) {
+        droppedMetrics.add(all.get(i).metric());
+      }
+      if (!relabeled.isEmpty()) {
+        series[i] = store.series(relabeled);
+        seriesAdded++;
+      }
+    }
+    return new Scraped(metric, labels, bounds, series);
+  }
+
+  private Labels relabel(Labels labels) {
+    if (isInvalid) {
+      return Labels.EMPTY;
+    }
+    try {
+      return config.relabel(labels);
+    } catch (IllegalArgumentException e) {
+      isInvalid = true;
+      return Labels.EMPTY;
+    }
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastScrape null before the first
  */
-public record TargetStatus(Labels labels, @Nullable Scrape lastScrape) {
+public record TargetStatus(Labels labels, @Nullable Scrape lastScrape, TargetConfig config) {
 
   /**
    * A scrape that has ended.

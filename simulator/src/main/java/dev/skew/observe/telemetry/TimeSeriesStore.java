@@ -65,7 +65,10 @@ public final class TimeSeriesStore implements SeriesSource {
 
   /** Adds a sample, unless its series has one that is as late: of two the first one stays. */
   public void offer(Labels labels, long atMillis, double value) {
-    StoredSeries series = series(labels);
+    offer(series(labels), atMillis, value);
+  }
+
+  void offer(StoredSeries series, long atMillis, double value) {
     if (series.isEmpty() || atMillis > series.lastMillis()) {
       add(series, atMillis, value);
     }
