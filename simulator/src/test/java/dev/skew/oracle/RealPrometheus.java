@@ -46,12 +46,19 @@ final class RealPrometheus implements AutoCloseable {
   static RealPrometheus over(Path dump, Path folder) throws IOException, InterruptedException {
     Path blocks = folder.resolve("blocks");
     RealTools.promtool("tsdb", "create-blocks-from", "openmetrics", dump, blocks);
+    return start("{}", folder);
+  }
+
+  /** Starts a server with this configuration and waits until it is ready. */
+  static RealPrometheus start(String configuration, Path folder)
+      throws IOException, InterruptedException {
     Path log = folder.resolve("log");
     Process process =
         new ProcessBuilder(
                 "prometheus",
-                "--config.file=" + Files.writeString(folder.resolve("empty.yml"), "{}"),
-                "--storage.tsdb.path=" + blocks,
+                "--config.file="
+                    + Files.writeString(folder.resolve("prometheus.yml"), configuration),
+                "--storage.tsdb.path=" + folder.resolve("blocks"),
                 "--storage.tsdb.retention.time=100y",
                 "--web.listen-address=127.0.0.1:0")
             .redirectErrorStream(true)

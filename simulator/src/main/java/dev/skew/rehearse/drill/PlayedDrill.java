@@ -4,6 +4,7 @@ import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.shell.Bastion;
 import dev.skew.rehearse.shell.Bastion.Permission;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Run;
@@ -44,6 +45,12 @@ public record PlayedDrill(
    * @param listener is told how far it is
    */
   public static PlayedDrill of(RunRequest base, DrillScript script, RunListener listener) {
+    return of(base, script, AlertingConfig.of(base.scenario().builtInRules()), listener);
+  }
+
+  /** The same with other rules and routing. */
+  public static PlayedDrill of(
+      RunRequest base, DrillScript script, AlertingConfig alerting, RunListener listener) {
     DrillWatch watch = new DrillWatch(base);
     Permission onCall = (act, number) -> !act.isInjection();
     List<Integer> injections = new ArrayList<>();
@@ -55,7 +62,8 @@ public record PlayedDrill(
         };
     List<Answer> answers = new ArrayList<>();
     try (Bastion bastion =
-        new Bastion(base, RunbookPack.standard(), new Listeners(List.of(watch, listener)))) {
+        new Bastion(
+            base, RunbookPack.standard(), alerting, new Listeners(List.of(watch, listener)))) {
       for (DrillScript.Typed each : script.typed()) {
         bastion.type(
             each.who(),

@@ -4,13 +4,12 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.pager.Routing;
-import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.rehearse.incident.Row.Measured;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -115,6 +114,23 @@ public record Reenactment(List<Moment> moments) {
     return new Reenactment(moments);
   }
 
+  /** The same comparison with the notifications of the run. */
+  public Reenactment withNotifications(AlertHistory alerts) {
+    List<Moment> all = new ArrayList<>(moments);
+    alerts
+        .pages()
+        .forEach(
+            page ->
+                all.add(
+                    new Moment(
+                        alerts.nanosAt(page.atMillis()),
+                        null,
+                        "notified " + AlertSummary.of(page),
+                        null)));
+    all.sort(Comparator.comparingLong(Moment::atNanos));
+    return new Reenactment(all);
+  }
+
   private static List<Moment> alerts(AlertHistory alerts) {
     List<Moment> moments = new ArrayList<>();
     Set<String> told = new TreeSet<>();
@@ -132,7 +148,7 @@ public record Reenactment(List<Moment> moments) {
     if (atNanos < 0 || atNanos > report.virtualNanos()) {
       return new Moment(atNanos, row, "outside the run", null);
     }
-    PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
+    PromqlEngine engine = monitoring.engine();
     try {
       PromqlResult result =
           engine.instant(

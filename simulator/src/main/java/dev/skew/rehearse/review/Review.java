@@ -2,13 +2,14 @@ package dev.skew.rehearse.review;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Page;
-import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillWatch;
 import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Report;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * A drill, looked back on.
@@ -94,17 +96,28 @@ public record Review(
       DrillLog log,
       List<RuleGroup> rules,
       boolean worthOfActs) {
+    return of(runner, request, log, AlertingConfig.of(rules), worthOfActs);
+  }
+
+  /** The same with other routing. */
+  public static Review of(
+      SimulationRunner runner,
+      RunRequest request,
+      DrillLog log,
+      AlertingConfig alerting,
+      boolean worthOfActs) {
     DrillWatch watch = new DrillWatch(request, log);
-    Monitoring monitoring = new Monitoring(request, rules);
-    Report report = runner.run(request, new Listeners(List.of(watch, monitoring)));
-    AlertHistory alerts = monitoring.alerts(Routing.usual(), report.virtualNanos());
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
+    Report report = runner.run(request, new Listeners(List.of(watch, monitoring, alerting)));
+    AlertHistory alerts = monitoring.alerts(alerting, report.virtualNanos());
     Score score = Score.of(watch, report, log);
+    Set<String> builtIn = RulePack.alertNames(request.scenario().model().rules());
     return new Review(
         request,
         report,
         score,
         timeline(request, report, alerts, score),
-        watch.faults().stream().map(fault -> Sign.of(fault, alerts)).toList(),
+        watch.faults().stream().map(fault -> Sign.of(fault, alerts, builtIn)).toList(),
         worthOfActs ? Worth.ofAll(runner, request, log, report, score) : List.of());
   }
 

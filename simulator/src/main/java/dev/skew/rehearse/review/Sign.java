@@ -7,6 +7,7 @@ import dev.skew.rehearse.simulation.AlertHistory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What an ideal responder could have seen first of a fault.
@@ -17,9 +18,15 @@ import java.util.OptionalLong;
  */
 public record Sign(HiddenFault fault, OptionalLong atNanos, String alert) {
 
-  static Sign of(HiddenFault fault, AlertHistory alerts) {
+  static Sign of(HiddenFault fault, AlertHistory alerts, Set<String> builtInAlerts) {
+    // The subject of a custom alert is unknown, so it counts if it began during the fault and
+    // fired.
     return alerts.episodes().stream()
-        .filter(each -> telling(fault.what()).contains(each.alertName()))
+        .filter(
+            each ->
+                telling(fault.what()).contains(each.alertName())
+                    || (!builtInAlerts.contains(each.alertName())
+                        && each.firedAtMillis().isPresent()))
         .filter(each -> alerts.nanosAt(each.activeAtMillis()) >= fault.beganNanos())
         .filter(each -> alerts.nanosAt(each.activeAtMillis()) <= fault.resolvedNanos())
         .min(Comparator.comparingLong(AlertEpisode::activeAtMillis))

@@ -32,7 +32,7 @@ public final class Checklists {
    * @param monitoring does so too, with the alert rules that point to runbooks
    */
   public Checklists(List<Runbook> runbooks, SiteRecorder site, Monitoring monitoring) {
-    this.runbooks = List.copyOf(runbooks);
+    this.runbooks = RunbookPack.adapted(runbooks, monitoring);
     this.site = site;
     this.monitoring = monitoring;
     this.evidence = new Evidence(site, monitoring, typed);

@@ -2,19 +2,17 @@ package dev.skew.rehearse.runbook;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogRecord;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlQueryException;
 import dev.skew.observe.promql.PromqlResult.Points;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
-import dev.skew.observe.telemetry.ScrapeSettings;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.SiteRecorder;
 import java.time.DateTimeException;
@@ -38,15 +36,11 @@ final class Evidence {
 
   private static final int LOOKS_AT_ONCE = 1_000;
 
-  /** After that every target has been asked anew. */
-  private static final long SCRAPE_NANOS = ScrapeSettings.DEFAULT.intervalNanos();
-
   private static final SqlLimits LIMITS = new SqlLimits(1, 5, 512);
 
   private final SiteRecorder site;
   private final Monitoring monitoring;
   private final List<TypedLine> typed;
-  private final PromqlEngine promql = new PromqlEngine(PromqlOptions.of(Mode.V3));
 
   private final Map<Question, Heard> heard = new HashMap<>(); // never iterated
 
@@ -123,7 +117,9 @@ final class Evidence {
       return since.isPresent() ? OptionalLong.of(Math.max(atNanos, since.getAsLong())) : since;
     }
     return condition instanceof Condition.Promql query
-        ? yielding(query.expression(), Math.max(atNanos, actedNanos + SCRAPE_NANOS))
+        ? yielding(
+            query.expression(),
+            Math.max(atNanos, actedNanos + monitoring.profile().longestScrapeInterval().toNanos()))
         : resolved(((Condition.Resolved) condition).alert(), atNanos);
   }
 
@@ -166,6 +162,11 @@ final class Evidence {
   }
 
   private OptionalLong yielding(Expr expression, long fromNanos) throws UnjudgedException {
+    List<String> dropped = monitoring.droppedMetrics(PromqlEngine.format(expression));
+    if (!dropped.isEmpty()) {
+      throw new UnjudgedException(
+          "promql: the monitoring profile drops or renames " + String.join(", ", dropped));
+    }
     long beginMillis = monitoring.millisAt(0);
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     long looks = (fromNanos / SimTime.MILLISECOND + LOOK_MILLIS - 1) / LOOK_MILLIS;
@@ -183,7 +184,8 @@ final class Evidence {
   private OptionalLong firstPoint(Expr expression, long fromMillis, long untilMillis)
       throws UnjudgedException {
     try {
-      return promql
+      return monitoring
+          .engine()
           .range(expression, monitoring.series(), fromMillis, untilMillis, LOOK_MILLIS)
           .series()
           .stream()
@@ -196,7 +198,10 @@ final class Evidence {
   }
 
   /** An alert that has not fired yet is not resolved. */
-  private OptionalLong resolved(String alert, long fromNanos) {
+  private OptionalLong resolved(String alert, long fromNanos) throws UnjudgedException {
+    if (!RulePack.alertNames(monitoring.ruleGroups()).contains(alert)) {
+      throw new UnjudgedException("resolved: no rule defines the alert " + alert);
+    }
     long fromMillis = monitoring.millisAt(fromNanos);
     List<AlertEpisode> episodes =
         monitoring.episodes().stream()

@@ -1,6 +1,9 @@
 package dev.skew.rehearse.runbook;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.Monitoring;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The runbooks that come with the program. */
 public final class RunbookPack {
@@ -29,7 +33,7 @@ public final class RunbookPack {
   /** Reading them takes a while, and not every start needs them. */
   private static final class Shipped {
 
-    static final List<Runbook> ALL = NAMES.stream().map(RunbookPack::read).toList();
+    static final List<Runbook> ALL = NAMES.stream().map(name -> read(name, text -> text)).toList();
   }
 
   /** All of them, what hurts most first. */
@@ -45,14 +49,25 @@ public final class RunbookPack {
     return List.copyOf(all.values());
   }
 
-  private static Runbook read(String name) {
+  /** Adapts the queries of the built-in runbooks among these to the monitoring profile. */
+  static List<Runbook> adapted(List<Runbook> runbooks, Monitoring monitoring) {
+    if (monitoring.profile().equals(MonitoringProfile.DEFAULT)) {
+      return List.copyOf(runbooks);
+    }
+    BuiltInQueries queries = monitoring.builtInQueries();
+    return runbooks.stream()
+        .map(each -> standard().contains(each) ? read(each.name(), queries::adapt) : each)
+        .toList();
+  }
+
+  private static Runbook read(String name, UnaryOperator<String> adapt) {
     String file = "runbooks/" + name + ".yml";
     try (InputStream in = RunbookPack.class.getResourceAsStream("/" + file)) {
       if (in == null) {
         throw new IllegalStateException("the program was built without its " + file);
       }
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return Runbook.read(file, text, line -> Optional.empty());
+      return Runbook.read(file, adapt.apply(text), line -> Optional.empty());
     } catch (BadFileException e) {
       throw new IllegalStateException("a shipped runbook is wrong: " + e.getMessage(), e);
     } catch (IOException e) {

@@ -99,8 +99,7 @@ public enum Measure implements Labelled {
   LONGEST_UNPAGED_OUTAGE(
       "longest-unpaged-outage",
       Unit.DURATION,
-      "longest time an outage lasted before a page; the whole outage without --alerts"
-          + " (operations)"),
+      "longest time an outage lasted before a page (operations)"),
   LONGEST_WRITE_GAP(
       "longest-write-gap",
       Unit.DURATION,
@@ -193,7 +192,7 @@ public enum Measure implements Labelled {
       "retry-amplification",
       Unit.FACTOR,
       "attempts per user request sent to stateful services, or to leaf services if none is"
-          + " stateful (services)"),
+          + " stateful (operations)"),
   ATTEMPT_SUCCESS(
       "attempt-success",
       Unit.SHARE,
@@ -201,7 +200,7 @@ public enum Measure implements Labelled {
   WASTED_WORK(
       "wasted-work",
       Unit.SHARE,
-      "work spent on requests that failed, were abandoned or were already answered (services)"),
+      "work spent on requests that failed, were abandoned or were already answered (operations)"),
   BREAKER_OPEN_TIME(
       "breaker-open-time",
       Unit.DURATION,
@@ -232,7 +231,7 @@ public enum Measure implements Labelled {
   STALE_READ_SHARE(
       "stale-read-share",
       Unit.SHARE,
-      "read-your-writes violations as a percentage of successful reads (replicas)"),
+      "read-your-writes violations as a percentage of successful replica reads (operations)"),
   TRANSACTIONS_LOST(
       "transactions-lost",
       Unit.COUNT,

@@ -5,6 +5,7 @@ import static dev.skew.rehearse.scenario.RetentionSettings.UNLIMITED;
 import dev.skew.kernel.TraceHashing;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
 import java.util.List;
 
@@ -79,6 +80,22 @@ public enum Model {
   /** How messages in trace events enter the trace hash. */
   public TraceHashing hashing() {
     return hashing;
+  }
+
+  /** Whether service discovery follows membership changes, or keeps the initial targets. */
+  public boolean hasDynamicDiscovery() {
+    return switch (this) {
+      case V1 -> false;
+      case V2 -> true;
+    };
+  }
+
+  /** The routing of runs that have no Alertmanager configuration. */
+  public Routing routing() {
+    return switch (this) {
+      case V1 -> Routing.pageSeverityOnly();
+      case V2 -> Routing.usual();
+    };
   }
 
   /** The settings that apply where a scenario file gives none. */

@@ -1,10 +1,18 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RulePack;
 import dev.skew.world.fault.TimelineEntry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param expect what must come true, with which a scenario is its own test
  * @param drill what makes it a drill; empty where it is none
  * @param model the version of the simulation model that runs it
+ * @param monitoring how Prometheus is configured
+ * @param baseline weekly rates of routine events, where they differ from the defaults
  */
 public record Scenario(
     String name,
@@ -33,13 +43,49 @@ public record Scenario(
     List<Remedy> remedies,
     List<Expectation> expect,
     Optional<DrillPart> drill,
-    Model model) {
+    Model model,
+    MonitoringProfile monitoring,
+    Map<String, Double> baseline) {
 
   public Scenario {
     workloads = List.copyOf(workloads);
     timeline = List.copyOf(timeline);
     remedies = List.copyOf(remedies);
     expect = List.copyOf(expect);
+    baseline = Collections.unmodifiableMap(new TreeMap<>(baseline));
+  }
+
+  /** A scenario with the default monitoring profile and baseline. */
+  public Scenario(
+      String name,
+      String description,
+      String teaches,
+      Instant start,
+      Duration duration,
+      Topology topology,
+      Machinery machinery,
+      List<Workload> workloads,
+      List<TimelineEntry> timeline,
+      List<Remedy> remedies,
+      List<Expectation> expect,
+      Optional<DrillPart> drill,
+      Model model) {
+    this(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        expect,
+        drill,
+        model,
+        MonitoringProfile.DEFAULT,
+        Map.of());
   }
 
   /** A scenario of the default model. */
@@ -81,6 +127,11 @@ public record Scenario(
         expect.stream()
             .filter(each -> each.probe() instanceof Expectation.Probe.OfInvariant)
             .toList();
+    return withExpect(invariants);
+  }
+
+  /** A copy with other expectations. */
+  public Scenario withExpect(List<Expectation> other) {
     return new Scenario(
         name,
         description,
@@ -92,9 +143,71 @@ public record Scenario(
         workloads,
         timeline,
         remedies,
-        invariants,
+        other,
         drill,
-        model);
+        model,
+        monitoring,
+        baseline);
+  }
+
+  /** A copy with another monitoring profile. */
+  public Scenario withMonitoring(MonitoringProfile other) {
+    return new Scenario(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        expect,
+        drill,
+        model,
+        other,
+        baseline);
+  }
+
+  /** A copy with another timeline. */
+  public Scenario withTimeline(List<TimelineEntry> other) {
+    return new Scenario(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        other,
+        remedies,
+        expect,
+        drill,
+        model,
+        monitoring,
+        baseline);
+  }
+
+  /** The built-in rules of the model, adapted to the monitoring profile. */
+  public List<RuleGroup> builtInRules() {
+    if (monitoring.equals(MonitoringProfile.DEFAULT)) {
+      return model.rules();
+    }
+    BuiltInQueries queries = new BuiltInQueries(this);
+    List<RuleGroup> groups = new ArrayList<>();
+    for (RulePack pack : RulePack.standardPacks()) {
+      try {
+        groups.addAll(
+            RuleFile.read(
+                    pack.fileName(), queries.adapt(model.ruleText(pack)), monitoring.dialect())
+                .groups());
+      } catch (BadFileException e) {
+        throw new IllegalStateException("invalid built-in rule file: " + e.getMessage(), e);
+      }
+    }
+    return List.copyOf(groups);
   }
 
   /** Whom a workload asks; null for the null name, which stands for all workloads. */

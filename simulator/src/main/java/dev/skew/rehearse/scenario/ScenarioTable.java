@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -112,6 +113,31 @@ final class ScenarioTable {
           Scenario::drill,
           "Makes the scenario available as a drill.");
 
+  private static final Field<Scenario, MonitoringProfile> MONITORING =
+      Field.of(
+          "monitoring",
+          ProfileTable.PROFILE,
+          Scenario::monitoring,
+          "Monitoring profile. `--profile` replaces it.");
+  private static final List<String> ROUTINE_EVENTS =
+      List.of(
+          "rolling-restart",
+          "deploy",
+          "leader-transfer",
+          "pause",
+          "missed-scrape",
+          "traffic-swing");
+  private static final Field<Scenario, Map<String, Double>> BASELINE =
+      Field.of(
+          "baseline",
+          new MapShape<>(
+              new ParsedShape<>("a routine event", ScenarioTable::routineEvent, name -> name),
+              TimelineTable.WEEKLY_RATE),
+          Scenario::baseline,
+          "Weekly rates for `skew tune` of "
+              + String.join(", ", ROUTINE_EVENTS)
+              + ". 0 disables an event.");
+
   static final ObjectShape<Scenario> SCENARIO =
       ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
           .with(NAME)
@@ -134,6 +160,8 @@ final class ScenarioTable {
           .with(REMEDIES)
           .with(EXPECT)
           .with(DRILL)
+          .with(MONITORING)
+          .with(BASELINE)
           .reserve("rules", "pass rule files with --rules")
           .check(ScenarioTable::refuseTwinWorkloads, WORKLOADS)
           .check(ScenarioTable::refuseTwinEntries, TIMELINE)
@@ -187,7 +215,17 @@ final class ScenarioTable {
         values.get(REMEDIES),
         values.get(EXPECT),
         values.get(DRILL),
-        Model.of(values.get(MODEL)));
+        Model.of(values.get(MODEL)),
+        values.get(MONITORING),
+        values.get(BASELINE));
+  }
+
+  private static String routineEvent(String name) {
+    if (!ROUTINE_EVENTS.contains(name)) {
+      throw new IllegalArgumentException(
+          "unknown routine event" + Nearest.hint(name, ROUTINE_EVENTS));
+    }
+    return name;
   }
 
   private static void refuseTwinWorkloads(Values values) {

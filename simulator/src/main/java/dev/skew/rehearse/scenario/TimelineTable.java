@@ -24,6 +24,8 @@ final class TimelineTable {
   private static final long MOST_REPEATS = 100_000;
   private static final Shape<Duration> INSTANT = Scalars.duration(Duration.ZERO, LONGEST);
 
+  static final Shape<Double> WEEKLY_RATE = Scalars.number(0, 10_000);
+
   /** The fields of an entry as a file has them. */
   private record Parts(
       String id,
@@ -33,7 +35,9 @@ final class TimelineTable {
       Optional<Duration> until,
       Optional<NodeSelector> nodes,
       String fault,
-      String comment) {}
+      String comment,
+      boolean benign,
+      double perWeek) {}
 
   private static final Parts TEMPLATE =
       new Parts(
@@ -44,7 +48,9 @@ final class TimelineTable {
           Optional.empty(),
           Optional.empty(),
           "",
-          "");
+          "",
+          false,
+          TimelineEntry.DEFAULT_PER_WEEK);
 
   private static final Field<Parts, String> ID =
       Field.of(
@@ -86,6 +92,15 @@ final class TimelineTable {
       Field.required("fault", Scalars.text(4_096), Parts::fault, "Command to run.");
   private static final Field<Parts, String> COMMENT =
       Field.of("comment", Scalars.text(1_000), Parts::comment, "Free-form note.");
+  private static final Field<Parts, Boolean> BENIGN =
+      Field.of(
+          "benign",
+          Scalars.BOOLEAN,
+          Parts::benign,
+          "Marks a routine event: `skew tune` counts alerts on it as false positives.");
+  private static final Field<Parts, Double> PER_WEEK =
+      Field.of(
+          "perWeek", WEEKLY_RATE, Parts::perWeek, "How often a benign entry occurs in production.");
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("timeline-entry", TEMPLATE, "A scheduled fault or operator action.")
@@ -97,6 +112,9 @@ final class TimelineTable {
           .with(UNTIL)
           .with(ID)
           .with(COMMENT)
+          .with(BENIGN)
+          .with(PER_WEEK)
+          .check(TimelineTable::checkRate, BENIGN, PER_WEEK)
           .together(UNTIL, EVERY)
           .check(TimelineTable::checkEnd, AT, UNTIL)
           .check(TimelineTable::checkBeginning, AT)
@@ -117,7 +135,9 @@ final class TimelineTable {
         values.get(UNTIL),
         values.get(NODES),
         values.get(FAULT),
-        values.get(COMMENT));
+        values.get(COMMENT),
+        values.get(BENIGN),
+        values.get(PER_WEEK));
   }
 
   private static TimelineEntry entry(Parts parts) {
@@ -125,7 +145,8 @@ final class TimelineTable {
     // Without an until, the run's end comes first.
     Repeat repeat =
         parts.every().map(every -> new Repeat(every, parts.until().orElse(LONGEST))).orElse(null);
-    return new TimelineEntry(parts.id(), parts.at(), repeat, script, parts.comment());
+    return new TimelineEntry(
+        parts.id(), parts.at(), repeat, script, parts.comment(), parts.benign(), parts.perWeek());
   }
 
   private static Given given(Parts parts) {
@@ -136,6 +157,12 @@ final class TimelineTable {
   private static Given given(Values values) {
     NodeSelector nodes = values.isSound(NODES) ? values.orNull(NODES) : NodeSelector.ALL;
     return new Given(nodes, values.orNull(FOR));
+  }
+
+  private static void checkRate(Values values) {
+    if (values.isGiven(PER_WEEK) && !values.get(BENIGN)) {
+      values.reject(PER_WEEK, "requires benign: true");
+    }
   }
 
   private static void checkEnd(Values values) {

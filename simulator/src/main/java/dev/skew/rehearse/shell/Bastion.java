@@ -5,6 +5,8 @@ import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.runbook.Checklists;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.Tick;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Run;
@@ -46,6 +48,7 @@ public final class Bastion implements AutoCloseable {
   private final Map<String, Session> sessions = new HashMap<>(); // never iterated
   private final SiteRecorder site;
   private final Monitoring monitoring;
+  private final AlertingConfig alerting;
   private final Run run;
   private final Checklists checklists;
   private long sequence;
@@ -70,12 +73,15 @@ public final class Bastion implements AutoCloseable {
    *
    * @param runbooks that lie there, for all to tick together
    */
-  public Bastion(RunRequest request, List<Runbook> runbooks, RunListener listener) {
+  public Bastion(
+      RunRequest request, List<Runbook> runbooks, AlertingConfig alerting, RunListener listener) {
+    this.alerting = alerting;
     this.site = new SiteRecorder(request.scenario());
-    this.monitoring = new Monitoring(request, request.scenario().model().rules());
+    this.monitoring = new Monitoring(request, alerting.rules());
     this.run =
         Run.begin(
-            request, new Listeners(List.of(site, monitoring, new Outcomes(events), listener)));
+            request,
+            new Listeners(List.of(site, monitoring, alerting, new Outcomes(events), listener)));
     this.checklists = new Checklists(runbooks, site, monitoring);
   }
 
@@ -93,6 +99,10 @@ public final class Bastion implements AutoCloseable {
     }
   }
 
+  private AlertHistory alerts(long atNanos) {
+    return monitoring.alerts(alerting, atNanos);
+  }
+
   public Run run() {
     return run;
   }
@@ -104,7 +114,7 @@ public final class Bastion implements AutoCloseable {
 
   private Session session(String who) {
     return sessions.computeIfAbsent(
-        who, name -> new Session(new Shell(site, monitoring, checklists)));
+        who, name -> new Session(new Shell(site, monitoring, checklists, this::alerts)));
   }
 
   /**

@@ -1,23 +1,15 @@
 package dev.skew.rehearse.shell;
 
-import dev.skew.observe.promql.Mode;
-import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlOptions;
-import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.table.Machine;
-import dev.skew.observe.telemetry.FloatText;
 import dev.skew.rehearse.shell.Flags.UnknownFlagException;
 import dev.skew.rehearse.shell.Hosts.Reach;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.world.node.EtcdServer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * {@code curl}, for what every process here has under HTTP: its metrics, and an etcd its health.
@@ -26,8 +18,6 @@ final class Curl {
 
   private static final Pattern URL =
       Pattern.compile("(?:https?://)?([\\w.-]+)(?::(\\d{1,5}))?(/[^?#]*)?.*");
-
-  private static final List<String> TARGET_LABELS = List.of("job", "instance", "region");
 
   private static final String PATIENCE_SECONDS = "5";
 
@@ -74,7 +64,7 @@ final class Curl {
                       .formatted(patience.toMillis())));
     }
     String name = machine.id().name();
-    String metrics = metrics(name + ":" + port);
+    String metrics = monitoring.exporterPage(name + ":" + port).orElse("");
     if (metrics.isEmpty() || (reach == Reach.REFUSES && !port.equals("9100"))) {
       return Turn.fail(
           7, "curl: (7) Failed to connect to %s port %s: Connection refused".formatted(name, port));
@@ -87,28 +77,5 @@ final class Curl {
       return Turn.print("{\"health\":\"" + isWell + "\"}");
     }
     return "/metrics".equals(path) ? Turn.print(metrics) : Turn.print("404 page not found");
-  }
-
-  /** What was last scraped there, as it was exported. */
-  private String metrics(String instance) {
-    PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
-    long nowMillis = monitoring.millisAt(hosts.premises().nowNanos());
-    try {
-      PromqlResult found =
-          engine.instant(
-              engine.parse("{instance=\"" + instance + "\"}"), monitoring.series(), nowMillis);
-      return found instanceof PromqlResult.Vector vector
-          ? vector.samples().stream()
-              .map(
-                  sample ->
-                      sample.labels().without(TARGET_LABELS)
-                          + " "
-                          + FloatText.plain(sample.value()))
-              .sorted()
-              .collect(Collectors.joining("\n"))
-          : "";
-    } catch (PromqlException e) {
-      throw new AssertionError("a selector of one instance", e);
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.shell;
 
 import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -24,7 +25,18 @@ public final class Desk implements AutoCloseable {
    * @param listener is told how far it is
    */
   public Desk(RunRequest request, long atNanos, List<Runbook> runbooks, RunListener listener) {
-    this.bastion = new Bastion(request, runbooks, listener);
+    this(
+        request, atNanos, runbooks, AlertingConfig.of(request.scenario().builtInRules()), listener);
+  }
+
+  /** The same with other rules and routing. */
+  public Desk(
+      RunRequest request,
+      long atNanos,
+      List<Runbook> runbooks,
+      AlertingConfig alerting,
+      RunListener listener) {
+    this.bastion = new Bastion(request, runbooks, alerting, listener);
     bastion.advanceTo(atNanos);
   }
 

@@ -82,6 +82,7 @@ final class Manual {
         ssh NODE sudo systemctl status|start|stop|restart ntp|chronyd
         ssh NODE sudo systemctl status|restart etcd|store|mysqld
         """);
+    page("alerts", "list active alerts and sent notifications", "alerts\n");
     page("dashboard", "show the current values of a dashboard", "dashboard [NAME]\n");
     page(
         "promql",

@@ -4,10 +4,8 @@ import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlDatabase;
@@ -17,12 +15,15 @@ import dev.skew.observe.table.Table;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.SiteRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +49,8 @@ final class Queries {
   /** Nobody reads more on a terminal, and a run that is live waits for its answer. */
   private static final SqlLimits LIMITS = new SqlLimits(1_000, 5, 512);
 
+  private static final String NO_SERIES = "no series";
+
   private final SiteRecorder site;
   private final Monitoring monitoring;
 
@@ -70,12 +73,16 @@ final class Queries {
 
   /** Evaluates an expression over what was scraped until now. */
   Turn evaluate(String expression) {
-    PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
+    PromqlEngine engine = monitoring.engine();
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     try {
       Expr parsed = engine.parse(expression);
       String answer = text(engine.instant(parsed, monitoring.series(), nowMillis));
       String hints = Expressions.hints(expression) + strangers(parsed, nowMillis);
+      String adapted = monitoring.builtInQueries().adapt(expression);
+      if (answer.equals(NO_SERIES) && !adapted.equals(expression)) {
+        hints += "hint: with this monitoring profile, try " + adapted + "\n";
+      }
       return Turn.done(ShellAnswer.of(answer).withHints(hints));
     } catch (PromqlException e) {
       return Turn.fail(1, "promql: " + e.getMessage());
@@ -100,11 +107,20 @@ final class Queries {
               + Nearest.hint(name, List.copyOf(titles.keySet())));
     }
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
-    return Turn.print(
+    String text =
         DashboardText.of(
-            new Dashboards().view(name, monitoring.series(), nowMillis),
+            monitoring.dashboards().view(name, monitoring.series(), nowMillis),
             Dates.iso(nowMillis),
-            DashboardText.Ink.NONE));
+            DashboardText.Ink.NONE);
+    String hints =
+        monitoring.dashboardWarning(name, nowMillis).map(each -> "hint: " + each + "\n").orElse("");
+    return Turn.done(ShellAnswer.of(text).withHints(hints));
+  }
+
+  Turn alerts(Call call, LongFunction<AlertHistory> history) {
+    return call.words().isEmpty()
+        ? Turn.print(AlertSummary.of(history.apply(site.premises().nowNanos())))
+        : Turn.fail(2, "usage: alerts");
   }
 
   /** Names that nothing here has exported yet, which an empty answer does not tell. */
@@ -113,7 +129,14 @@ final class Queries {
     if (expression instanceof Expr.VectorSelector selector && !selector.metric().isEmpty()) {
       LabelMatcher name = LabelMatcher.equal(Labels.NAME, selector.metric());
       if (monitoring.series().select(List.of(name), 0, nowMillis).isEmpty()) {
-        hints.append("hint: no target exports ").append(selector.metric()).append('\n');
+        boolean isDropped = !monitoring.droppedMetrics(selector.metric()).isEmpty();
+        hints
+            .append(
+                isDropped
+                    ? "hint: the monitoring profile drops or renames "
+                    : "hint: no target exports ")
+            .append(selector.metric())
+            .append('\n');
       }
     }
     expression.children().forEach(part -> hints.append(strangers(part, nowMillis)));
@@ -149,7 +172,7 @@ final class Queries {
                 }
               });
     }
-    return out.isEmpty() ? "no series" : out.toString();
+    return out.isEmpty() ? NO_SERIES : out.toString();
   }
 
   Turn sql(Call call) {

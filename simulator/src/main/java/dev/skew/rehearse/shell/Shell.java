@@ -5,6 +5,7 @@ import static dev.skew.kernel.Checks.check;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.runbook.Checklists;
+import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.SiteRecorder;
 import dev.skew.world.fault.Quantities;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,7 @@ public final class Shell {
           "sql",
           "mysql",
           "chaos",
+          "alerts",
           "dashboard",
           "runbook",
           "grep",
@@ -73,7 +76,7 @@ public final class Shell {
 
   /** What no server has. */
   private static final Set<String> BASTION_ONLY =
-      Set.of("kubectl", "dashboard", "promql", "sql", "chaos", "runbook", "ssh", "jq");
+      Set.of("kubectl", "dashboard", "alerts", "promql", "sql", "chaos", "runbook", "ssh", "jq");
 
   private final Hosts hosts;
   private final Queries queries;
@@ -96,6 +99,19 @@ public final class Shell {
    * @param checklists are told what is typed
    */
   public Shell(SiteRecorder site, Monitoring monitoring, Checklists checklists) {
+    this(
+        site,
+        monitoring,
+        checklists,
+        atNanos -> monitoring.alerts(monitoring.scenario().model().routing(), atNanos));
+  }
+
+  /** A shell whose {@code alerts} command shows the given history, by virtual time. */
+  public Shell(
+      SiteRecorder site,
+      Monitoring monitoring,
+      Checklists checklists,
+      LongFunction<AlertHistory> alerts) {
     this.hosts = new Hosts(site.premises());
     this.queries = new Queries(site, monitoring);
     this.checklists = checklists;
@@ -108,6 +124,7 @@ public final class Shell {
       variables.put(Etcdctl.ENDPOINTS, String.join(",", members));
     }
     install(monitoring);
+    tools.put("alerts", call -> queries.alerts(call, alerts));
   }
 
   private void install(Monitoring monitoring) {

@@ -10,6 +10,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.alert.WrittenSeries;
+import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.observe.pager.Pager;
@@ -19,16 +20,24 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.ruletest.ScrapedRun;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeSettings;
-import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts.Server;
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The monitoring system of one run: it scrapes every process into a store of series, and evaluates
@@ -45,23 +54,121 @@ public final class Monitoring implements RunListener {
   private final Scraper scraper;
   private final RuleSetup setup;
   private final List<RuleGroup> groups;
+  private final List<RuleGroup> requestedGroups;
   private final RuleEngine rules;
   private final long runSeed;
   private final List<Consumer<AlertTransition>> subscribers = new ArrayList<>();
   private final List<AlertTransition> transitions = new ArrayList<>();
-  private List<ScrapeTarget> targets = List.of();
+  private final Scenario scenario;
+  private final ScrapeManager manager;
+  private @Nullable Cluster cluster;
+
+  /** Selects scrapes that time out although the target is healthy. */
+  @FunctionalInterface
+  public interface ScrapeFailure {
+    /**
+     * Whether the scrape at this time fails.
+     *
+     * @param target its default labels, whatever the profile
+     * @param intervalNanos its scrape interval
+     */
+    boolean fails(Labels target, long atNanos, long intervalNanos);
+  }
 
   /** A monitoring system for the run of this request, with these rules. */
   public Monitoring(RunRequest request, List<RuleGroup> groups) {
     this.runSeed = request.seed();
-    this.groups = List.copyOf(groups);
+    this.scenario = request.scenario();
+    this.groups = needsAdapting(groups) ? scenario.builtInRules() : List.copyOf(groups);
+    this.requestedGroups = List.copyOf(groups);
     this.dates = new RunDates(request.scenario().start().toEpochMilli());
     Seed seed = new Seed(request.seed()).fork("monitoring", "phases");
-    this.scrapes = ScrapeSettings.DEFAULT.withOffsetSeed(seed.value());
+    this.scrapes = profile().scrapeSettings().withOffsetSeed(seed.value());
     this.scraper = new Scraper(store, scrapes, dates.startMillis());
-    PromqlEngine engine = newEngine();
+    this.manager = new ScrapeManager(scraper);
+    PromqlEngine engine = new PromqlEngine(profile().promqlOptions());
     this.setup = new RuleSetup(engine, store, store::offer, Phases.spread(seed), Server.NAMELESS);
-    this.rules = new RuleEngine(groups, setup, dates.startMillis());
+    this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
+  }
+
+  private boolean needsAdapting(List<RuleGroup> requested) {
+    return !requested.isEmpty()
+        && !profile().equals(MonitoringProfile.DEFAULT)
+        && requested.equals(scenario.model().rules());
+  }
+
+  /** The scenario that it monitors. */
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /**
+   * Series as they would be stored under the profile, without those that it drops.
+   *
+   * @param exposed gives the series of a target, from its default labels
+   */
+  List<Labels> relabeled(Function<Labels, List<Labels>> exposed) {
+    return manager.targets().stream()
+        .flatMap(target -> scraper.storedAs(target, exposed.apply(target.identity())).stream())
+        .toList();
+  }
+
+  /** The profile of the scenario. */
+  public MonitoringProfile profile() {
+    return scenario.monitoring();
+  }
+
+  /** Adapts the queries of built-in dashboards and runbooks to the profile. */
+  public BuiltInQueries builtInQueries() {
+    return new BuiltInQueries(scenario);
+  }
+
+  /** The built-in dashboards, adapted to the profile. */
+  public Dashboards dashboards() {
+    return new Dashboards(engine(), builtInQueries()::adapt);
+  }
+
+  /** The metrics in a query of which metric relabeling has dropped or renamed every series. */
+  public List<String> droppedMetrics(String query) {
+    return scraper.droppedMetrics().stream()
+        .filter(Set.copyOf(List.of(query.split("[^\\w:]+", -1)))::contains)
+        .toList();
+  }
+
+  /** A warning if the profile drops metrics that a dashboard reads. */
+  public Optional<String> dashboardWarning(String name, long atMillis) {
+    if (scraper.droppedMetrics().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> queries = new ArrayList<>();
+    new Dashboards(
+            engine(),
+            query -> {
+              queries.add(query);
+              return query;
+            })
+        .view(name, store, atMillis);
+    List<String> dropped = droppedMetrics(String.join(" ", queries));
+    return dropped.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "dashboard %s is incomplete: the monitoring profile drops or renames %s"
+                .formatted(name, String.join(", ", dropped)));
+  }
+
+  /** What the process at this host and port exposes now, whatever the profile. */
+  public Optional<String> exporterPage(String address) {
+    return TelemetryTargets.of(Objects.requireNonNull(cluster, "the run has not started"), true)
+        .stream()
+        .filter(target -> target.labels().get("instance").equals(address))
+        .filter(target -> target.request().get().kind() == ScrapeAnswer.Kind.PAGE)
+        .findFirst()
+        .map(target -> MetricsPage.of(target.exporter(), TextFormat.PROMETHEUS));
+  }
+
+  /** Makes scrapes fail. Call it before the run; auto-remediation does not see the failures. */
+  public void failScrapes(ScrapeFailure failure) {
+    manager.inject(failure);
   }
 
   static PromqlEngine newEngine() {
@@ -77,7 +184,9 @@ public final class Monitoring implements RunListener {
   boolean isEquivalentTo(RunRequest request, List<RuleGroup> otherGroups) {
     return runSeed == request.seed()
         && dates.startMillis() == request.scenario().start().toEpochMilli()
-        && groups.equals(otherGroups);
+        && profile().equals(request.scenario().monitoring())
+        && !manager.hasFailures()
+        && (groups.equals(otherGroups) || requestedGroups.equals(otherGroups));
   }
 
   /** The instance whose rules an onlooker evaluates, if any. */
@@ -89,9 +198,11 @@ public final class Monitoring implements RunListener {
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
-    targets = TelemetryTargets.of(cluster, true);
-    targets.forEach(target -> scraper.add(target, 0));
-    return List.of(new Scrapes(scraper), new Evaluations());
+    this.cluster = cluster;
+    manager.start(
+        TelemetryTargets.candidates(cluster, true, profile()),
+        scenario.model().hasDynamicDiscovery());
+    return List.of(manager, new Evaluations());
   }
 
   @Override
@@ -119,7 +230,7 @@ public final class Monitoring implements RunListener {
   }
 
   /** Answers queries over {@link #series}, as rules are answered. */
-  PromqlEngine engine() {
+  public PromqlEngine engine() {
     return setup.engine();
   }
 
@@ -135,7 +246,7 @@ public final class Monitoring implements RunListener {
 
   /** What they all say at this moment, for a monitoring system outside. */
   public String page(TextFormat format) {
-    return MetricsPage.ofAll(targets, format);
+    return MetricsPage.ofAll(manager.targets(), format);
   }
 
   /** When they are scraped. */
@@ -166,6 +277,11 @@ public final class Monitoring implements RunListener {
     return alerts(routing, List.of(), atNanos);
   }
 
+  /** The same with the configured routing, or the default of the model. */
+  public AlertHistory alerts(AlertingConfig config, long atNanos) {
+    return alerts(config.routing().orElseGet(scenario.model()::routing), atNanos);
+  }
+
   /** The same where people do not want to hear of some of them. */
   public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
     return new AlertHistory(
@@ -185,19 +301,6 @@ public final class Monitoring implements RunListener {
   /** The date of an instant of the run, in milliseconds since the epoch. */
   public long millisAt(long nanos) {
     return dates.millisAt(nanos);
-  }
-
-  private record Scrapes(Scraper scraper) implements Onlooker {
-
-    @Override
-    public long nextNanos() {
-      return scraper.nextScrapeNanos();
-    }
-
-    @Override
-    public void look(long atNanos) {
-      scraper.scrape(atNanos);
-    }
   }
 
   private final class Evaluations implements Onlooker {
@@ -224,7 +327,7 @@ public final class Monitoring implements RunListener {
 
     @Override
     public long estimatedBytes() {
-      return store.estimatedBytes() + transitionBytes + targets.size() * 2_000L;
+      return store.estimatedBytes() + transitionBytes;
     }
 
     private static long bytesOf(AlertTransition transition) {

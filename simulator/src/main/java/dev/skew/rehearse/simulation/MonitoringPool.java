@@ -1,6 +1,8 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +21,23 @@ final class MonitoringPool {
   }
 
   Monitoring withRules(List<RuleGroup> rules) {
+    return find(request, rules);
+  }
+
+  /** The model's rules under the default profile, for consumers that affect the run. */
+  Monitoring withDefaults() {
+    Scenario scenario = request.scenario().withMonitoring(MonitoringProfile.DEFAULT);
+    return find(request.withScenario(scenario), scenario.model().rules());
+  }
+
+  private Monitoring find(RunRequest wanted, List<RuleGroup> rules) {
     for (Onlooker onlooker : onlookers) {
       Optional<Monitoring> existing = Monitoring.drivenBy(onlooker);
-      if (existing.isPresent() && existing.get().isEquivalentTo(request, rules)) {
+      if (existing.isPresent() && existing.get().isEquivalentTo(wanted, rules)) {
         return existing.get();
       }
     }
-    Monitoring created = new Monitoring(request, rules);
+    Monitoring created = new Monitoring(wanted, rules);
     onlookers.addAll(created.onlookers(cluster));
     return created;
   }

@@ -1,7 +1,10 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +20,9 @@ import java.util.OptionalLong;
  * @param checkpoints in the order of their instants
  * @param flaw where the recording stops being whole, and why; empty when it is whole to its end
  * @param model under which it ran
+ * @param profile the monitoring profile that replaced that of the scenario
+ * @param rules the rule files that replaced the built-in rules
+ * @param routing the Alertmanager configuration, without credentials
  */
 public record Recording(
     String version,
@@ -27,11 +33,41 @@ public record Recording(
     OptionalLong untilNanos,
     List<Checkpoint> checkpoints,
     Optional<String> flaw,
-    Model model) {
+    Model model,
+    Optional<SourceText> profile,
+    List<SourceText> rules,
+    Optional<SourceText> routing) {
 
   public Recording {
     commands = List.copyOf(commands);
     checkpoints = List.copyOf(checkpoints);
+    rules = List.copyOf(rules);
+  }
+
+  /** A recording of a run with the built-in rules and the profile of its scenario. */
+  public Recording(
+      String version,
+      String scenarioFile,
+      String scenarioText,
+      long seed,
+      List<TimedCommand> commands,
+      OptionalLong untilNanos,
+      List<Checkpoint> checkpoints,
+      Optional<String> flaw,
+      Model model) {
+    this(
+        version,
+        scenarioFile,
+        scenarioText,
+        seed,
+        commands,
+        untilNanos,
+        checkpoints,
+        flaw,
+        model,
+        Optional.empty(),
+        List.of(),
+        Optional.empty());
   }
 
   /** A recording of a run under the default model. */
@@ -59,7 +95,22 @@ public record Recording(
   /** The request that replays it. A truncated recording ends at its last checkpoint. */
   public RunRequest request(Scenario scenario) {
     return new RunRequest(
-        scenario, seed, commands, flaw.isEmpty() ? untilNanos : OptionalLong.of(wholeUntilNanos()));
+        withProfile(scenario),
+        seed,
+        commands,
+        flaw.isEmpty() ? untilNanos : OptionalLong.of(wholeUntilNanos()));
+  }
+
+  private Scenario withProfile(Scenario scenario) {
+    if (profile.isEmpty()) {
+      return scenario;
+    }
+    try {
+      return scenario.withMonitoring(
+          MonitoringProfile.read(profile.get().name(), profile.get().text()));
+    } catch (BadFileException e) {
+      throw new IllegalArgumentException("invalid monitoring profile: " + e.getMessage(), e);
+    }
   }
 
   /** The last instant for which there is something to compare; zero when there is none. */

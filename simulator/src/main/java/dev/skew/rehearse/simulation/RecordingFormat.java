@@ -16,6 +16,11 @@ final class RecordingFormat {
   static final String UNTIL = "until";
   static final String SCENARIO_FILE = "scenario-file";
   static final String SCENARIO_TEXT = "scenario-text";
+  static final String PROFILE = "profile";
+  static final String RULES = "rules";
+  static final String ROUTING = "routing";
+  static final String NAME = "name";
+  static final String TEXT = "text";
   static final String AT = "at";
   static final String COMMAND = "command";
   static final String EVENTS = "events";

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.SourceText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -75,6 +78,15 @@ public final class RecordingReader {
         || !isText(scenario, RecordingFormat.SCENARIO_TEXT)) {
       throw new UnreadableRecordingException("line " + lineNumber + ": expected the scenario");
     }
+    Optional<SourceText> profile = profile(scenario);
+    List<SourceText> rules = new ArrayList<>();
+    for (JsonNode file : scenario.path(RecordingFormat.RULES)) {
+      rules.add(source(file));
+    }
+    Optional<SourceText> routing =
+        scenario.has(RecordingFormat.ROUTING)
+            ? Optional.of(source(scenario.path(RecordingFormat.ROUTING)))
+            : Optional.empty();
     readHistory();
     return new Recording(
         header.path(RecordingFormat.VERSION).asText(),
@@ -87,7 +99,32 @@ public final class RecordingReader {
             : OptionalLong.empty(),
         checkpoints,
         Optional.ofNullable(flaw),
-        model);
+        model,
+        profile,
+        rules,
+        routing);
+  }
+
+  private Optional<SourceText> profile(JsonNode scenario) throws UnreadableRecordingException {
+    if (!scenario.has(RecordingFormat.PROFILE)) {
+      return Optional.empty();
+    }
+    SourceText file = source(scenario.path(RecordingFormat.PROFILE));
+    try {
+      return MonitoringProfile.read(file.name(), file.text()).source();
+    } catch (BadFileException e) {
+      throw new UnreadableRecordingException(
+          "line " + lineNumber + ": invalid monitoring profile: " + e.getMessage());
+    }
+  }
+
+  private SourceText source(JsonNode file) throws UnreadableRecordingException {
+    if (!isText(file, RecordingFormat.NAME) || !isText(file, RecordingFormat.TEXT)) {
+      throw new UnreadableRecordingException(
+          "line " + lineNumber + ": an embedded file must have a name and a text");
+    }
+    return new SourceText(
+        file.path(RecordingFormat.NAME).asText(), file.path(RecordingFormat.TEXT).asText());
   }
 
   private Model model(JsonNode header) throws UnreadableRecordingException {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.simulation;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.rehearse.scenario.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -40,6 +41,21 @@ public final class RecordingWriter implements RunListener {
         json -> {
           json.writeStringField(RecordingFormat.SCENARIO_FILE, recording.scenarioFile());
           json.writeStringField(RecordingFormat.SCENARIO_TEXT, recording.scenarioText());
+          if (recording.profile().isPresent()) {
+            json.writeFieldName(RecordingFormat.PROFILE);
+            write(json, recording.profile().get());
+          }
+          if (recording.routing().isPresent()) {
+            json.writeFieldName(RecordingFormat.ROUTING);
+            write(json, recording.routing().get());
+          }
+          if (!recording.rules().isEmpty()) {
+            json.writeArrayFieldStart(RecordingFormat.RULES);
+            for (SourceText file : recording.rules()) {
+              write(json, file);
+            }
+            json.writeEndArray();
+          }
         });
     recording.commands().forEach(this::command);
   }
@@ -66,6 +82,13 @@ public final class RecordingWriter implements RunListener {
   /** The line without which a recording counts as cut. */
   public void end() {
     line(json -> json.writeBooleanField(RecordingFormat.END, true));
+  }
+
+  private static void write(JsonGenerator json, SourceText file) throws IOException {
+    json.writeStartObject();
+    json.writeStringField(RecordingFormat.NAME, file.name());
+    json.writeStringField(RecordingFormat.TEXT, file.text());
+    json.writeEndObject();
   }
 
   private void line(Fields fields) {

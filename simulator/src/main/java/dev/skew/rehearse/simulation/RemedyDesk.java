@@ -7,8 +7,8 @@ import dev.skew.world.fault.Nemesis;
 import java.util.List;
 
 /**
- * Carries out what a scenario lets follow its alerts. It always uses the model's rules, so that the
- * history does not depend on the listener.
+ * Carries out what a scenario lets follow its alerts. It always uses the model's rules and the
+ * default profile, so that the history does not depend on the listener.
  */
 final class RemedyDesk {
 
@@ -17,7 +17,6 @@ final class RemedyDesk {
   private final Cluster cluster;
   private final Nemesis nemesis;
   private final List<Remedy> remedies;
-  private final RunRequest request;
   private final Incidents incidents = new Incidents();
   private int acts;
 
@@ -25,7 +24,6 @@ final class RemedyDesk {
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.remedies = request.scenario().remedies();
-    this.request = request;
   }
 
   /** Whether it was a remedy that did something, and no operator. */
@@ -36,7 +34,7 @@ final class RemedyDesk {
   /** Nobody looks where no remedy waits for what is seen. */
   void attach(MonitoringPool pool) {
     if (!remedies.isEmpty()) {
-      pool.withRules(request.scenario().model().rules()).subscribe(this::onTransition);
+      pool.withDefaults().subscribe(this::onTransition);
     }
   }
 

@@ -28,4 +28,9 @@ public record RunRequest(
   public static RunRequest of(Scenario scenario, long seed) {
     return new RunRequest(scenario, seed, List.of(), OptionalLong.empty());
   }
+
+  /** The same seed, commands and end with another scenario. */
+  public RunRequest withScenario(Scenario other) {
+    return new RunRequest(other, seed, commands, untilNanos);
+  }
 }

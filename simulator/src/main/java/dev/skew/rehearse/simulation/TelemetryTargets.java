@@ -9,16 +9,21 @@ import dev.skew.observe.exporter.NodeExporter;
 import dev.skew.observe.exporter.ServiceExporter;
 import dev.skew.observe.exporter.StoreExporter;
 import dev.skew.observe.telemetry.Exporter;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology.Role;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What there is to scrape in a cluster, as service discovery would find it.
@@ -28,18 +33,17 @@ import java.util.function.Function;
  */
 public final class TelemetryTargets {
 
-  private static final int NODE_EXPORTER = 9100;
-  private static final int ETCD = 2379;
-  private static final int MYSQLD_EXPORTER = 9104;
-  private static final int JMX_EXPORTER = 7070;
-  private static final int HTTP = 8080;
-
   private final Cluster cluster;
   private final boolean inHouse;
   private final HeartbeatTable heartbeats;
-  private final List<ScrapeTarget> targets = new ArrayList<>();
+  private final MonitoringProfile profile;
+  private final List<Candidate> candidates = new ArrayList<>();
 
-  private TelemetryTargets(Cluster cluster, boolean inHouse) {
+  /** A target, and whether service discovery currently lists it. */
+  record Candidate(ScrapeTarget target, BooleanSupplier isListed) {}
+
+  private TelemetryTargets(Cluster cluster, boolean inHouse, MonitoringProfile profile) {
+    this.profile = profile;
     this.cluster = cluster;
     this.inHouse = inHouse;
     this.heartbeats = new HeartbeatTable(cluster);
@@ -51,7 +55,15 @@ public final class TelemetryTargets {
    * @param inHouse whether pages hold the names too that runbooks query and no real exporter has
    */
   public static List<ScrapeTarget> of(Cluster cluster, boolean inHouse) {
-    TelemetryTargets found = new TelemetryTargets(cluster, inHouse);
+    return candidates(cluster, inHouse, MonitoringProfile.DEFAULT).stream()
+        .filter(each -> each.isListed().getAsBoolean())
+        .map(Candidate::target)
+        .toList();
+  }
+
+  /** All targets that a profile keeps, including those of spare nodes. */
+  static List<Candidate> candidates(Cluster cluster, boolean inHouse, MonitoringProfile profile) {
+    TelemetryTargets found = new TelemetryTargets(cluster, inHouse, profile);
     for (FaultTargets.Member member : cluster.members()) {
       Cluster.Host host = cluster.hostIfMachine(member.id());
       if (host != null) {
@@ -59,45 +71,58 @@ public final class TelemetryTargets {
       }
     }
     cluster.clientProcesses().forEach(found::addClient);
-    return List.copyOf(found.targets);
+    return List.copyOf(found.candidates);
   }
 
   private void addMachine(Cluster.Host host, FaultTargets.Member member) {
     MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
     NodeExporter machine =
         new NodeExporter(host.handle(), clock, cluster.clocks().daemonOf(host.id()));
-    add(host, "node", NODE_EXPORTER, machine, Scrapability::ofMachine);
-    if (cluster.isOutside(host.id())) {
-      return;
-    }
+    add(host, ScrapeJob.NODE, machine, Scrapability::ofMachine);
+
     NodeHandle handle = host.handle();
     String role = member.role();
     if (role.equals(Role.ETCD.label())) {
       Exporter etcd =
           withOwn(
               new EtcdExporter(host.id(), handle, host.software().disk(), clock), handle, clock);
-      add(host, role, ETCD, etcd, Scrapability::ofProcess);
+      add(host, ScrapeJob.ETCD, etcd, Scrapability::ofProcess);
     } else if (role.equals(Role.MYSQL.label())) {
       Exporter mysql = withOwn(new MysqlExporter(handle, clock, heartbeats::read), handle, clock);
-      add(host, role, MYSQLD_EXPORTER, mysql, Scrapability::ofSidecar);
+      add(host, ScrapeJob.MYSQL, mysql, Scrapability::ofSidecar);
     } else if (role.equals(Role.STORE.label())) {
       Exporter store = withOwn(new StoreExporter(handle, clock), handle, clock);
-      add(host, role, JMX_EXPORTER, store, Scrapability::ofProcess);
+      add(host, ScrapeJob.STORE, store, Scrapability::ofProcess);
     } else if (role.equals(Role.SERVICE.label())) {
       Exporter service = withOwn(new ServiceExporter(handle, clock), handle, clock);
-      add(host, role, HTTP, service, Scrapability::ofProcess);
+      add(host, ScrapeJob.SERVICE, service, Scrapability::ofProcess);
     }
   }
 
   private void add(
       Cluster.Host host,
-      String job,
-      int port,
+      ScrapeJob job,
       Exporter exporter,
       Function<NodeHandle, ScrapeAnswer> answer) {
-    targets.add(
-        new ScrapeTarget(
-            labels(job, host.id(), port), exporter, () -> answer.apply(host.handle())));
+    add(
+        discovered(job, host.id(), 0),
+        exporter,
+        () -> answer.apply(host.handle()),
+        () -> job == ScrapeJob.NODE || !cluster.isOutside(host.id()));
+  }
+
+  private void add(
+      DiscoveredTarget target,
+      Exporter exporter,
+      Supplier<ScrapeAnswer> request,
+      BooleanSupplier isListed) {
+    target
+        .resolveIfValid(profile)
+        .map(
+            resolved ->
+                new ScrapeTarget(
+                    resolved.labels(), exporter, request, Optional.of(resolved.config())))
+        .ifPresent(kept -> candidates.add(new Candidate(kept, isListed)));
   }
 
   private Exporter withOwn(Exporter standard, NodeHandle handle, MachineClock clock) {
@@ -110,11 +135,11 @@ public final class TelemetryTargets {
         join(
             new ClientExporter(client.counters(), destination),
             InHouseExporter.ofClient(client.counters(), client.workload(), destination));
-    targets.add(
-        new ScrapeTarget(
-            labels("client", client.address(), HTTP + client.place()),
-            exporter,
-            () -> Scrapability.AT_ONCE));
+    add(
+        discovered(ScrapeJob.CLIENT, client.address(), client.place()),
+        exporter,
+        () -> Scrapability.AT_ONCE,
+        () -> true);
   }
 
   /** Two exporters on one page. */
@@ -127,8 +152,9 @@ public final class TelemetryTargets {
         : standard;
   }
 
-  private Labels labels(String job, NodeId node, int port) {
-    String region = cluster.members().get(node.index()).region().name();
-    return Labels.of("job", job, "instance", node.name() + ":" + port, "region", region);
+  private DiscoveredTarget discovered(ScrapeJob job, NodeId node, int portOffset) {
+    FaultTargets.Member member = cluster.members().get(node.index());
+    return new DiscoveredTarget(
+        job, node.name(), member.role(), member.region().name(), job.port() + portOffset);
   }
 }

@@ -38,6 +38,7 @@ public final class ComparisonJson {
     json.writeEndObject();
     events(json, "timeline", comparison.timeline());
     events(json, "alerts", comparison.alerts());
+    events(json, "notifications", comparison.notifications());
   }
 
   /** As figures of dashboards have it; the checkers' own counts are no measures. */

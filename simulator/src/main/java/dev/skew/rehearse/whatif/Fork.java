@@ -103,20 +103,7 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
     Scenario scenario = base.scenario();
     List<TimelineEntry> timeline =
         Act.timeline(base).stream().flatMap(entry -> remains(entry).stream()).toList();
-    return new Scenario(
-        scenario.name(),
-        scenario.description(),
-        scenario.teaches(),
-        scenario.start(),
-        scenario.duration(),
-        scenario.topology(),
-        scenario.machinery(),
-        scenario.workloads(),
-        timeline,
-        scenario.remedies(),
-        scenario.expect(),
-        scenario.drill(),
-        scenario.model());
+    return scenario.withTimeline(timeline);
   }
 
   /** What is left of an entry: one that began before the fork and comes again has its past. */
@@ -132,7 +119,14 @@ public record Fork(RunRequest base, long atNanos, List<TimedCommand> with, List<
     }
     // Its name as an id: with a twin gone, it would draw from the twin's stream.
     return List.of(
-        new TimelineEntry(planned.name(), entry.window(), repeat, entry.script(), entry.comment()));
+        new TimelineEntry(
+            planned.name(),
+            entry.window(),
+            repeat,
+            entry.script(),
+            entry.comment(),
+            entry.benign(),
+            entry.perWeek()));
   }
 
   /** Down to the millisecond, so that whoever forks there comes before what happens then. */

@@ -5,6 +5,8 @@ import static dev.skew.kernel.Checks.check;
 import dev.skew.kernel.Divergence;
 import dev.skew.kernel.HistoryComparison;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.ReplayComparison;
 import dev.skew.rehearse.simulation.SimulationRunner;
@@ -22,11 +24,18 @@ import java.util.function.Supplier;
  * @param rules of the alerts that watch both; none for no monitoring
  * @param second lives through one of them while the calling thread has the other; {@code
  *     Runnable::run} for one after the other
+ * @param routing empty for the default of the model
  */
-public record ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executor second) {
+public record ForkRunner(
+    SimulationRunner runner, List<RuleGroup> rules, Executor second, Optional<Routing> routing) {
 
   public ForkRunner {
     rules = List.copyOf(rules);
+  }
+
+  /** With the default routing. */
+  public ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executor second) {
+    this(runner, rules, second, Optional.empty());
   }
 
   /**
@@ -37,8 +46,9 @@ public record ForkRunner(SimulationRunner runner, List<RuleGroup> rules, Executo
    */
   public RunComparison compare(Fork fork, Supplier<Consumer<Checkpoint>> progress)
       throws ForkException {
-    Witness base = new Witness(fork.base(), fork.partsNanos(), rules, progress);
-    Witness forked = new Witness(fork.request(), fork.partsNanos(), rules, progress);
+    AlertingConfig alerting = new AlertingConfig(rules, List.of(), routing);
+    Witness base = new Witness(fork.base(), fork.partsNanos(), alerting, progress);
+    Witness forked = new Witness(fork.request(), fork.partsNanos(), alerting, progress);
 
     HistoryComparison comparison = new HistoryComparison();
     FutureTask<?> other = new FutureTask<>(() -> base.live(runner, comparison.first()), null);

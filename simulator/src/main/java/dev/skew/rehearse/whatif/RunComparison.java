@@ -3,6 +3,7 @@ package dev.skew.rehearse.whatif;
 import dev.skew.kernel.Divergence;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
@@ -44,6 +45,17 @@ public record RunComparison(
   /** Alerts that fired in one future only, or at another time. */
   public List<EventDifference> alerts() {
     return EventDifference.between(fired(base.alerts()), fired(forked.alerts()));
+  }
+
+  /** Notifications that were sent in one branch only, or at another time. */
+  public List<EventDifference> notifications() {
+    return EventDifference.between(sent(base.alerts()), sent(forked.alerts()));
+  }
+
+  private static List<Moment> sent(AlertHistory alerts) {
+    return alerts.pages().stream()
+        .map(page -> new Moment(alerts.nanosAt(page.atMillis()), AlertSummary.of(page)))
+        .toList();
   }
 
   private static List<Moment> moments(Report report) {

@@ -2,10 +2,11 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Report;
@@ -28,6 +29,7 @@ final class Witness implements RunListener {
 
   private final RunRequest request;
   private final long partsNanos;
+  private final AlertingConfig alerting;
   private final @Nullable Monitoring monitoring;
   private final Supplier<Consumer<Checkpoint>> watchers;
   private final List<Checkpoint> checkpoints = new ArrayList<>();
@@ -44,22 +46,22 @@ final class Witness implements RunListener {
   Witness(
       RunRequest request,
       long partsNanos,
-      List<RuleGroup> rules,
+      AlertingConfig alerting,
       Supplier<Consumer<Checkpoint>> watchers) {
     this.request = request;
     this.partsNanos = partsNanos;
-    this.monitoring = rules.isEmpty() ? null : new Monitoring(request, rules);
+    this.monitoring = alerting.rules().isEmpty() ? null : new Monitoring(request, alerting.rules());
+    this.alerting = alerting;
     this.watchers = watchers;
   }
 
   void live(SimulationRunner runner, TraceListener listener) {
     trace = listener;
     progress = watchers.get();
-    Report report = runner.run(request, this);
+    Report report =
+        runner.run(request, monitoring == null ? this : new Listeners(List.of(this, alerting)));
     AlertHistory alerts =
-        monitoring == null
-            ? AlertHistory.NONE
-            : monitoring.alerts(Routing.usual(), report.virtualNanos());
+        monitoring == null ? AlertHistory.NONE : monitoring.alerts(alerting, report.virtualNanos());
     future = new Future(report, alerts);
   }
 

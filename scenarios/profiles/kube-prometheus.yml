@@ -1,0 +1,29 @@
+# Job names and target labels of kube-prometheus and its Helm chart.
+#
+# Each etcd member has its own pod label, as in a cluster with static etcd pods. Rules that
+# aggregate over members need `without (instance, pod)`. See docs/profiles.md.
+scrape_interval: 30s
+evaluation_interval: 30s
+labels:
+  region: ""
+  namespace: default
+  service: ${job}
+  pod: ${node}
+  container: ${role}
+  endpoint: metrics
+jobs:
+  node:
+    job_name: node-exporter
+    scrape_interval: 15s
+    labels:
+      instance: ${node}
+      namespace: monitoring
+      pod: node-exporter-${node}
+      container: kube-rbac-proxy
+      endpoint: https
+  etcd:
+    job_name: kube-etcd
+    labels:
+      namespace: kube-system
+      container: ""
+      endpoint: http-metrics

@@ -1,0 +1,200 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Nodes;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.TargetConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A target as service discovery reports it, before a profile labels it. */
+public record DiscoveredTarget(ScrapeJob job, String node, String role, String region, int port) {
+  private static final String ADDRESS = "__address__";
+  private static final String INTERVAL = "__scrape_interval__";
+  private static final String TIMEOUT = "__scrape_timeout__";
+  private static final String KUBERNETES = "__meta_kubernetes_";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
+  private static final List<String> PLACEHOLDERS = List.of("node", "role", "region", "job", "port");
+  private static final long MAX_MILLIS = 3_600_000;
+
+  /** The final labels and settings of a target. */
+  public record Resolved(Labels labels, TargetConfig config) {}
+
+  /** The labels that it has without a profile. */
+  public Labels defaultLabels() {
+    return Labels.of("job", job.label(), "instance", address(), "region", region);
+  }
+
+  /** Host and port. */
+  public String address() {
+    return node + ":" + port;
+  }
+
+  /**
+   * Applies a profile, as {@code PopulateLabels} does in Prometheus.
+   *
+   * @return empty if relabeling drops the target
+   * @throws IllegalArgumentException if relabeling makes it invalid
+   */
+  public Optional<Resolved> resolve(MonitoringProfile profile) {
+    JobSettings settings = profile.job(job);
+    Labels labels =
+        RelabelConfig.process(discoveredLabels(settings), settings.relabeling(), profile.mode());
+    if (labels.isEmpty()) {
+      return Optional.empty();
+    }
+    for (String required : List.of(ADDRESS, INTERVAL, TIMEOUT)) {
+      if (!labels.has(required)) {
+        throw new IllegalArgumentException("relabeling removes " + required);
+      }
+    }
+    long intervalNanos = interval(labels.get(INTERVAL)).toNanos();
+    long timeoutNanos = timeout(labels.get(TIMEOUT)).toNanos();
+    if (timeoutNanos > intervalNanos) {
+      throw new IllegalArgumentException(TIMEOUT + " exceeds " + INTERVAL);
+    }
+    Map<String, String> visible = labels.toMap();
+    visible.putIfAbsent("instance", labels.get(ADDRESS));
+    visible.keySet().removeIf(name -> name.startsWith("__"));
+    List<RelabelConfig> steps = settings.metricRelabeling();
+    TargetConfig config =
+        new TargetConfig(
+            defaultLabels(),
+            intervalNanos,
+            timeoutNanos,
+            settings.honorLabels().orElse(false),
+            steps.isEmpty()
+                ? Optional.empty()
+                : Optional.of(series -> relabelSeries(series, steps, profile.mode())));
+    return Optional.of(new Resolved(Labels.of(visible), config));
+  }
+
+  /** The same, but empty for an invalid target too, which Prometheus does not scrape. */
+  public Optional<Resolved> resolveIfValid(MonitoringProfile profile) {
+    try {
+      return resolve(profile);
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Labels relabelSeries(Labels series, List<RelabelConfig> steps, Mode mode) {
+    Labels result = RelabelConfig.process(series, steps, mode);
+    if (!result.isEmpty() && !RelabelConfig.isLabelName(result.metric().replace(':', '_'), mode)) {
+      throw new IllegalArgumentException("metric relabeling leaves no valid " + Labels.NAME);
+    }
+    return result;
+  }
+
+  /** The input of target relabeling. */
+  public Labels discoveredLabels(JobSettings settings) {
+    List<String> values = List.of(node, role, region, settings.name(), Integer.toString(port));
+    Map<String, String> labels = new TreeMap<>();
+    settings.labels().forEach((name, template) -> labels.put(name, expand(template, values)));
+    Labels.of(
+            "job",
+            settings.name(),
+            "region",
+            region,
+            ADDRESS,
+            address(),
+            "__scheme__",
+            "http",
+            "__metrics_path__",
+            "/metrics")
+        .forEach(labels::putIfAbsent);
+    labels.putIfAbsent(INTERVAL, Durations.format(settings.intervalNanos() / SimTime.MILLISECOND));
+    labels.putIfAbsent(TIMEOUT, Durations.format(settings.timeoutNanos() / SimTime.MILLISECOND));
+    Labels.of("job", job.label(), "node", node, "role", role, "region", region)
+        .forEach((name, value) -> labels.putIfAbsent("__meta_skew_" + name, value));
+    labels.putIfAbsent(KUBERNETES + "namespace", labels.getOrDefault("namespace", "default"));
+    labels.putIfAbsent(
+        KUBERNETES + "service_name", labels.getOrDefault("service", settings.name()));
+    labels.putIfAbsent(KUBERNETES + "pod_name", labels.getOrDefault("pod", node));
+    labels.putIfAbsent(
+        KUBERNETES + "pod_container_name", labels.getOrDefault("container", job.label()));
+    labels.putIfAbsent(
+        KUBERNETES + "endpoint_port_name", labels.getOrDefault("endpoint", "metrics"));
+    labels.putIfAbsent(KUBERNETES + "pod_label_app", settings.name());
+    labels.putIfAbsent(KUBERNETES + "pod_annotation_prometheus_io_scrape", "true");
+    labels.putIfAbsent(KUBERNETES + "pod_node_name", node);
+    labels.putIfAbsent(KUBERNETES + "node_name", node);
+    return Labels.of(labels);
+  }
+
+  private static String expand(String template, List<String> values) {
+    return PLACEHOLDER
+        .matcher(template)
+        .replaceAll(
+            match -> {
+              int index = PLACEHOLDERS.indexOf(match.group(1));
+              if (index < 0) {
+                throw new IllegalArgumentException(
+                    "unknown placeholder "
+                        + Nodes.shorten(match.group())
+                        + Nearest.hint(match.group(1), PLACEHOLDERS));
+              }
+              return Matcher.quoteReplacement(values.get(index));
+            });
+  }
+
+  static String checkPlaceholders(String template) {
+    expand(template, PLACEHOLDERS);
+    return template;
+  }
+
+  static Duration interval(String text) {
+    return duration(text, "interval", 1_000);
+  }
+
+  static Duration timeout(String text) {
+    return duration(text, "timeout", 1);
+  }
+
+  private static Duration duration(String text, String what, long minMillis) {
+    String message =
+        "the %s must be a duration such as 30s, from %s to %s, got \"%s\""
+            .formatted(
+                what,
+                Durations.format(minMillis),
+                Durations.format(MAX_MILLIS),
+                Nodes.shorten(text));
+    long millis;
+    try {
+      millis = Durations.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(message, e);
+    }
+    if (millis < minMillis || millis > MAX_MILLIS) {
+      throw new IllegalArgumentException(message);
+    }
+    return Duration.ofMillis(millis);
+  }
+
+  /** The targets that a topology can have, with one client per client node. */
+  public static List<DiscoveredTarget> of(Topology topology) {
+    List<DiscoveredTarget> targets = new ArrayList<>();
+    for (Topology.Node node : topology.nodes()) {
+      String role = node.role().label();
+      for (ScrapeJob job : ScrapeJob.values()) {
+        if (job == ScrapeJob.NODE
+            ? !role.equals(ScrapeJob.CLIENT.label())
+            : role.equals(job.label())) {
+          targets.add(
+              new DiscoveredTarget(job, node.id().name(), role, node.region().name(), job.port()));
+        }
+      }
+    }
+    return targets;
+  }
+}

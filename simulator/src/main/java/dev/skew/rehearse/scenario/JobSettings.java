@@ -1,0 +1,69 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.telemetry.ScrapeSettings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The scrape settings that a profile gives for one job or for all of them.
+ *
+ * @param name empty for the default job name
+ * @param labels target labels, whose values may contain placeholders; an empty value removes a
+ *     label
+ */
+public record JobSettings(
+    String name,
+    Optional<Duration> interval,
+    Optional<Duration> timeout,
+    Optional<Boolean> honorLabels,
+    Map<String, String> labels,
+    List<RelabelConfig> relabeling,
+    List<RelabelConfig> metricRelabeling) {
+  static final JobSettings NONE = named("");
+
+  public JobSettings {
+    labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    relabeling = List.copyOf(relabeling);
+    metricRelabeling = List.copyOf(metricRelabeling);
+  }
+
+  static JobSettings named(String name) {
+    return new JobSettings(
+        name, Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), List.of(), List.of());
+  }
+
+  /** These settings on top of a base: labels are merged, and the base relabels first. */
+  JobSettings over(JobSettings base) {
+    Map<String, String> merged = new TreeMap<>(base.labels);
+    merged.putAll(labels);
+    Optional<Duration> inheritedTimeout =
+        base.timeout.map(
+            inherited -> Collections.min(List.of(inherited, interval.orElse(inherited))));
+    return new JobSettings(
+        name.isEmpty() ? base.name : name,
+        interval.or(base::interval),
+        timeout.or(() -> inheritedTimeout),
+        honorLabels.or(base::honorLabels),
+        merged,
+        Stream.concat(base.relabeling.stream(), relabeling.stream()).toList(),
+        Stream.concat(base.metricRelabeling.stream(), metricRelabeling.stream()).toList());
+  }
+
+  /** The scrape interval, or its default. */
+  public long intervalNanos() {
+    return interval.map(Duration::toNanos).orElse(ScrapeSettings.DEFAULT.intervalNanos());
+  }
+
+  /** The scrape timeout. Its default is capped at the interval. */
+  public long timeoutNanos() {
+    return timeout
+        .map(Duration::toNanos)
+        .orElse(Math.min(intervalNanos(), ScrapeSettings.DEFAULT.timeoutNanos()));
+  }
+}

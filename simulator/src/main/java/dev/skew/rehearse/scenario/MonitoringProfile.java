@@ -1,0 +1,126 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.telemetry.ScrapeSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.nodes.Node;
+
+/**
+ * How Prometheus is configured for a run. A profile never affects the trace hash.
+ *
+ * @param evaluationInterval of rule groups and subqueries that specify none
+ * @param global the settings of all jobs
+ * @param jobs what differs for single jobs
+ * @param source the file that it was read from; empty if the scenario file determines the profile
+ */
+public record MonitoringProfile(
+    Mode mode,
+    Duration evaluationInterval,
+    JobSettings global,
+    Map<ScrapeJob, JobSettings> jobs,
+    Optional<SourceText> source) {
+
+  public static final MonitoringProfile DEFAULT =
+      new MonitoringProfile(
+          RuleFile.Dialect.DEFAULT.mode(),
+          Duration.ofMillis(RuleFile.Dialect.DEFAULT.intervalMillis()),
+          JobSettings.NONE,
+          Map.of(),
+          Optional.empty());
+
+  /** The names of the built-in profiles. */
+  public static final List<String> BUILT_IN = List.of("kube-prometheus");
+
+  private static final YamlTree.Kind KIND =
+      new YamlTree.Kind("a monitoring profile", "jobs, labels or scrape_interval");
+
+  public MonitoringProfile {
+    jobs = Collections.unmodifiableMap(new TreeMap<>(jobs));
+  }
+
+  /**
+   * Reads a profile. The text may also be just the name of a built-in one.
+   *
+   * @throws BadFileException with every problem
+   */
+  public static MonitoringProfile read(String name, String text) throws BadFileException {
+    Problems problems = new Problems(name);
+    Node root = YamlTree.read(text, KIND, problems);
+    MonitoringProfile profile =
+        root == null
+            ? null
+            : ProfileTable.PROFILE.read(root, new Place(problems, new ArrayList<>()), null);
+    problems.throwIfAny();
+    return Objects.requireNonNull(profile).withSource(Optional.of(new SourceText(name, text)));
+  }
+
+  /** The built-in profile of this name. */
+  public static Optional<MonitoringProfile> builtIn(String name) {
+    if (!BUILT_IN.contains(name)) {
+      return Optional.empty();
+    }
+    try (InputStream in =
+        MonitoringProfile.class.getResourceAsStream("/profiles/" + name + ".yml")) {
+      byte[] bytes = Objects.requireNonNull(in, name).readAllBytes();
+      return Optional.of(read(name, new String(bytes, StandardCharsets.UTF_8)));
+    } catch (IOException | BadFileException e) {
+      throw new IllegalStateException("invalid built-in profile " + name, e);
+    }
+  }
+
+  MonitoringProfile withSource(Optional<SourceText> other) {
+    return new MonitoringProfile(mode, evaluationInterval, global, jobs, other);
+  }
+
+  /** The same profile in another PromQL mode. */
+  public MonitoringProfile withMode(Mode other) {
+    return new MonitoringProfile(other, evaluationInterval, global, jobs, source);
+  }
+
+  /** The effective settings of a job, before relabeling. */
+  public JobSettings job(ScrapeJob job) {
+    return jobs.getOrDefault(job, JobSettings.NONE)
+        .over(global)
+        .over(JobSettings.named(job.label()));
+  }
+
+  /** How rule files are read. */
+  public RuleFile.Dialect dialect() {
+    return new RuleFile.Dialect(mode, evaluationInterval.toMillis());
+  }
+
+  /** How queries are parsed and evaluated. */
+  public PromqlOptions promqlOptions() {
+    return PromqlOptions.of(mode).withSubqueryStep(evaluationInterval.toMillis());
+  }
+
+  /** The global scrape settings. */
+  public ScrapeSettings scrapeSettings() {
+    return new ScrapeSettings(global.intervalNanos(), global.timeoutNanos(), 0, mode == Mode.V3);
+  }
+
+  /** The longest scrape interval of any job. */
+  public Duration longestScrapeInterval() {
+    return Duration.ofNanos(
+        Stream.of(ScrapeJob.values())
+            .mapToLong(each -> job(each).intervalNanos())
+            .max()
+            .orElseThrow());
+  }
+}

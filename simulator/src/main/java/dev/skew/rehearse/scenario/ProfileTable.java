@@ -1,0 +1,208 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Nodes;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.relabel.RelabelConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The fields of a monitoring profile. Keys are spelled as in a Prometheus configuration. */
+final class ProfileTable {
+  private static final Shape<Duration> PERIOD = duration(DiscoveredTarget::interval);
+  private static final Shape<MonitoringProfile> BUILT_IN =
+      new ParsedShape<>("a built-in profile name", ProfileTable::builtIn, profile -> "");
+
+  private static final Field<JobSettings, String> NAME =
+      Field.of("job_name", Scalars.text(200), JobSettings::name, "Value of the job label.");
+  private static final Field<JobSettings, Optional<Duration>> INTERVAL =
+      Field.of(
+          "scrape_interval",
+          Shapes.optional(PERIOD),
+          JobSettings::interval,
+          "Time between scrapes, 1s to 1h (default: 15s).");
+  private static final Field<JobSettings, Optional<Duration>> TIMEOUT =
+      Field.of(
+          "scrape_timeout",
+          Shapes.optional(duration(DiscoveredTarget::timeout)),
+          JobSettings::timeout,
+          "At most the scrape interval (default: 10s).");
+  private static final Field<JobSettings, Optional<Boolean>> HONOR =
+      Field.of(
+          "honor_labels",
+          Shapes.optional(Scalars.BOOLEAN),
+          JobSettings::honorLabels,
+          "Whether exporter labels override target labels (default: false).");
+  private static final Field<JobSettings, Map<String, String>> LABELS =
+      Field.of(
+          "labels",
+          new MapShape<>(
+              RelabelTable.LABEL_NAME,
+              new ParsedShape<>("text", DiscoveredTarget::checkPlaceholders, text -> text)),
+          JobSettings::labels,
+          "Target labels. An empty value removes a label.");
+  private static final Field<JobSettings, List<RelabelConfig>> RELABEL =
+      Field.of(
+          "relabel_configs", RelabelTable.STEPS, JobSettings::relabeling, "Target relabeling.");
+  private static final Field<JobSettings, List<RelabelConfig>> METRIC_RELABEL =
+      Field.of(
+          "metric_relabel_configs",
+          RelabelTable.STEPS,
+          JobSettings::metricRelabeling,
+          "Relabeling of scraped series.");
+  private static final List<Field<JobSettings, ?>> SHARED =
+      List.of(INTERVAL, TIMEOUT, HONOR, LABELS, RELABEL, METRIC_RELABEL);
+
+  private static final Field<MonitoringProfile, MonitoringProfile> EXTENDS =
+      Field.of("extends", BUILT_IN, profile -> profile, "Built-in profile to start from.");
+  private static final Field<MonitoringProfile, Integer> MODE =
+      Field.of(
+          "promql_mode",
+          Scalars.count(2, 3),
+          profile -> profile.mode() == Mode.V2 ? 2 : 3,
+          "Major version of Prometheus.");
+  private static final Field<MonitoringProfile, Duration> EVALUATION =
+      Field.of(
+          "evaluation_interval",
+          PERIOD,
+          MonitoringProfile::evaluationInterval,
+          "Default interval of rule groups and subqueries, 1s to 1h.");
+  private static final Field<MonitoringProfile, Map<ScrapeJob, JobSettings>> JOBS =
+      Field.of(
+          "jobs",
+          new MapShape<>(Shapes.choice(ScrapeJob.values()), jobShape()),
+          MonitoringProfile::jobs,
+          "The name or the settings of each job.");
+
+  static final Shape<MonitoringProfile> PROFILE =
+      new EitherShape<>(
+          BUILT_IN, profileShape(), named -> named, inline -> inline, profile -> Optional.empty());
+
+  private ProfileTable() {}
+
+  private static Shape<Duration> duration(Function<String, Duration> parse) {
+    return new ParsedShape<>("a duration", parse, value -> Durations.format(value.toMillis()));
+  }
+
+  private static MonitoringProfile builtIn(String name) {
+    return MonitoringProfile.builtIn(name)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "unknown built-in profile \"%s\"%s"
+                        .formatted(
+                            Nodes.shorten(name), Nearest.hint(name, MonitoringProfile.BUILT_IN))))
+        .withSource(Optional.empty());
+  }
+
+  private static Shape<JobSettings> jobShape() {
+    ObjectShape.Builder<JobSettings> shape =
+        ObjectShape.of(
+                "scrape-job",
+                JobSettings.NONE,
+                "Settings of one job, on top of those of the profile.")
+            .with(NAME);
+    SHARED.forEach(shape::with);
+    return new EitherShape<>(
+        NAME.shape(),
+        shape.make(values -> settings(values.get(NAME), values)),
+        JobSettings::named,
+        job -> job,
+        job -> Optional.empty());
+  }
+
+  private static ObjectShape<MonitoringProfile> profileShape() {
+    ObjectShape.Builder<MonitoringProfile> shape =
+        ObjectShape.of(
+                "monitoring-profile",
+                MonitoringProfile.DEFAULT,
+                "Job names, target labels and scrape settings.")
+            .with(EXTENDS)
+            .with(MODE)
+            .with(EVALUATION);
+    SHARED.forEach(field -> shape.with(field.in(MonitoringProfile::global)));
+    return shape
+        .with(JOBS)
+        .reserve("global", "move its keys to the top level of the profile")
+        .reserve(
+            "scrape_configs", "put each job under jobs, as in jobs: {etcd: {job_name: kube-etcd}}")
+        .reserve("external_labels", "use labels")
+        .check(ProfileTable::checkJobs, EXTENDS, INTERVAL, JOBS)
+        .make(ProfileTable::profile);
+  }
+
+  private static JobSettings settings(String name, Values values) {
+    return new JobSettings(
+        name,
+        values.get(INTERVAL),
+        values.get(TIMEOUT),
+        values.get(HONOR),
+        values.get(LABELS),
+        values.get(RELABEL),
+        values.get(METRIC_RELABEL));
+  }
+
+  private static MonitoringProfile profile(Values values) {
+    MonitoringProfile base = values.get(EXTENDS);
+    Map<ScrapeJob, JobSettings> jobs = new TreeMap<>(base.jobs());
+    values
+        .get(JOBS)
+        .forEach((job, own) -> jobs.put(job, own.over(jobs.getOrDefault(job, JobSettings.NONE))));
+    Mode mode = values.get(MODE) == 2 ? Mode.V2 : Mode.V3;
+    return new MonitoringProfile(
+        values.isGiven(MODE) ? mode : base.mode(),
+        values.isGiven(EVALUATION) ? values.get(EVALUATION) : base.evaluationInterval(),
+        settings("", values).over(base.global()),
+        jobs,
+        Optional.empty());
+  }
+
+  private static void checkJobs(Values values) {
+    MonitoringProfile profile = profile(values);
+    if (profile.global().timeoutNanos() > profile.global().intervalNanos()) {
+      values.reject(TIMEOUT, "must not exceed scrape_interval");
+      return;
+    }
+    checkNames(profile.global(), profile.mode(), values::reject);
+    for (ScrapeJob job : profile.jobs().keySet()) {
+      if (profile.job(job).timeoutNanos() > profile.job(job).intervalNanos()) {
+        values.reject(JOBS, job.label() + ": scrape_timeout must not exceed scrape_interval");
+      }
+    }
+    profile
+        .jobs()
+        .forEach(
+            (job, own) ->
+                checkNames(
+                    own,
+                    profile.mode(),
+                    message -> values.reject(JOBS, job.label() + ": " + message)));
+  }
+
+  private static void checkNames(JobSettings settings, Mode mode, Consumer<String> reject) {
+    Set<String> names = new TreeSet<>(settings.labels().keySet());
+    Stream.concat(settings.relabeling().stream(), settings.metricRelabeling().stream())
+        .forEach(
+            step -> {
+              names.addAll(step.sourceLabels());
+              if (!step.targetLabel().isEmpty() && !step.targetLabel().contains("$")) {
+                names.add(step.targetLabel());
+              }
+            });
+    names.removeIf(name -> RelabelConfig.isLabelName(name, mode));
+    names.forEach(
+        name ->
+            reject.accept(
+                "invalid label name \"%s\"; use letters, digits and underscores, or promql_mode: 3"
+                    .formatted(Nodes.shorten(name))));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.DiscoveredTarget.Resolved;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds where a monitoring profile loses the telemetry of a scenario. */
+public final class ProfileWarnings {
+  private ProfileWarnings() {}
+
+  /** At most one message per job and cause. */
+  public static List<String> of(Scenario scenario) {
+    List<DiscoveredTarget> all = DiscoveredTarget.of(scenario.topology());
+    List<String> warnings = new ArrayList<>();
+    Set<Labels> seen = new HashSet<>();
+    for (ScrapeJob job : ScrapeJob.values()) {
+      List<DiscoveredTarget> targets = all.stream().filter(each -> each.job() == job).toList();
+      ofJob(targets, scenario.monitoring(), seen)
+          .forEach(
+              message -> warnings.add("monitoring profile, job " + job.label() + ": " + message));
+    }
+    return warnings;
+  }
+
+  private static Set<String> ofJob(
+      List<DiscoveredTarget> targets, MonitoringProfile profile, Set<Labels> seen) {
+    Set<String> warnings = new LinkedHashSet<>();
+    List<Resolved> kept = new ArrayList<>();
+    for (DiscoveredTarget target : targets) {
+      try {
+        target.resolve(profile).ifPresent(kept::add);
+      } catch (IllegalArgumentException e) {
+        warnings.add("invalid targets are not scraped: " + e.getMessage());
+      }
+    }
+    if (kept.isEmpty() && warnings.isEmpty() && !targets.isEmpty()) {
+      warnings.add("relabel_configs drop every target");
+    }
+    if (!targets.isEmpty()) {
+      warnings.addAll(missingMetaLabels(targets.get(0), profile));
+    }
+    for (Resolved target : kept) {
+      if (!seen.add(target.labels())) {
+        warnings.add("targets have identical labels, so their samples mix; keep instance unique");
+      }
+      if (target.config().intervalNanos() / SimTime.MILLISECOND
+          > profile.promqlOptions().lookbackMillis()) {
+        warnings.add("scrape_interval exceeds the 5m lookback, so queries have gaps");
+      }
+      try {
+        target.config().relabel(target.labels().with(Labels.NAME, "any_metric"));
+      } catch (IllegalArgumentException e) {
+        warnings.add("scrapes can fail: " + e.getMessage());
+      }
+    }
+    return warnings;
+  }
+
+  private static List<String> missingMetaLabels(
+      DiscoveredTarget target, MonitoringProfile profile) {
+    JobSettings settings = profile.job(target.job());
+    Set<String> missing = new TreeSet<>();
+    settings.relabeling().forEach(step -> missing.addAll(step.sourceLabels()));
+    settings.relabeling().forEach(step -> missing.remove(step.targetLabel()));
+    Labels discovered = target.discoveredLabels(settings);
+    missing.removeIf(
+        name ->
+            !name.startsWith("__meta_")
+                || discovered.has(name)
+                || settings.labels().containsKey(name));
+    return missing.isEmpty()
+        ? List.of()
+        : List.of(
+            "discovery does not provide "
+                + String.join(", ", missing)
+                + "; set values under labels");
+  }
+}

@@ -1,0 +1,53 @@
+package dev.skew.rehearse.simulation;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.SkippedRule;
+import dev.skew.observe.pager.Routing;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rules and routing by which a run's expectations are evaluated. As a listener it has no state,
+ * so the runs of a sweep can share it.
+ *
+ * @param skipped rules in the user's files that cannot be evaluated
+ * @param routing the user's configuration; without one, every firing alert counts as delivered
+ * @param ignored alerts that do not count as pages
+ */
+public record AlertingConfig(
+    List<RuleGroup> rules,
+    List<SkippedRule> skipped,
+    Optional<Routing> routing,
+    Set<String> ignored)
+    implements RunListener {
+
+  public AlertingConfig {
+    rules = List.copyOf(rules);
+    skipped = List.copyOf(skipped);
+    ignored = Set.copyOf(ignored);
+  }
+
+  public AlertingConfig(
+      List<RuleGroup> rules, List<SkippedRule> skipped, Optional<Routing> routing) {
+    this(rules, skipped, routing, Set.of());
+  }
+
+  public static AlertingConfig of(List<RuleGroup> rules) {
+    return new AlertingConfig(rules, List.of(), Optional.empty());
+  }
+
+  /** The alerting rules, in file order. */
+  public List<Rule.Alerting> alerts() {
+    return rules.stream()
+        .flatMap(group -> group.rules().stream())
+        .filter(Rule.Alerting.class::isInstance)
+        .map(Rule.Alerting.class::cast)
+        .toList();
+  }
+
+  public Optional<AlertingConfig> alerting() {
+    return Optional.of(this);
+  }
+}
