@@ -4,13 +4,18 @@ import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.dashboard.Trend;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertSummary;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.result.AlertJson;
 import dev.skew.serve.result.DashboardJson;
 import dev.skew.serve.result.Words;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +28,7 @@ import picocli.CommandLine.Parameters;
       "Show a dashboard at a given time of a run.",
       "",
       "Every value comes from a query over scraped metrics; --format json includes the queries."
+          + " With --rules or --routing, the alerts and notifications are shown too."
     })
 final class DashboardCommand implements Callable<Integer> {
 
@@ -40,6 +46,8 @@ final class DashboardCommand implements Callable<Integer> {
   @Mixin private WhichRun run = new WhichRun();
 
   @Mixin private EarlierRuns earlier = new EarlierRuns();
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
 
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -65,30 +73,51 @@ final class DashboardCommand implements Callable<Integer> {
           "--before supports only %s, got %s"
               .formatted(String.join(" and ", Trend.DASHBOARDS), name));
     }
-    InputRun input = run.open(services, console);
+    InputRun input = options.apply(run.open(services, console), console);
+    Optional<AlertingConfig> alerting =
+        options.customizesAlerting(input)
+            ? Optional.of(options.alerting(input, console))
+            : Optional.empty();
     RunRequest request = input.request();
     List<Trend.Run> runs = new ArrayList<>(earlier.live(request, run, services, console));
-    Monitoring monitoring = new Monitoring(request, List.of());
+    Monitoring monitoring =
+        new Monitoring(request, alerting.map(AlertingConfig::rules).orElse(List.of()));
     long atNanos =
         WhichRun.observe(request, input.comparing(request, monitoring), services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     long atMillis = monitoring.millisAt(atNanos);
     if (earlier.areNamed()) {
-      runs.add(new Trend.Run("this run", Trend.figures(monitoring.series(), atMillis)));
+      runs.add(
+          new Trend.Run(
+              "this run", Trend.figures(monitoring.dashboards(), monitoring.series(), atMillis)));
     }
-    Dashboards dashboards = new Dashboards();
+    Dashboards dashboards = monitoring.dashboards();
+    Optional<AlertHistory> alerts = alerting.map(config -> monitoring.alerts(config, atNanos));
     for (String each : names) {
+      monitoring
+          .dashboardWarning(each, atMillis)
+          .ifPresent(text -> console.err().println("warning: " + text));
       DashboardView view =
           runs.isEmpty()
               ? dashboards.view(each, monitoring.series(), atMillis)
               : Trend.of(each, runs, atMillis);
       if (format.isJson()) {
-        new JsonResults(console.out(), "").line(json -> DashboardJson.write(json, view));
+        new JsonResults(console.out(), "")
+            .line(
+                json -> {
+                  DashboardJson.write(json, view);
+                  if (alerts.isPresent()) {
+                    AlertJson.write(json, alerts.get());
+                  }
+                });
       } else {
         String when = "at " + Words.clock(atNanos);
         console.out().println(DashboardText.of(view, when, new ConsoleInk(console)));
       }
+    }
+    if (!format.isJson()) {
+      alerts.map(AlertSummary::of).ifPresent(console.out()::print);
     }
     console.out().flush();
     return diverged || earlier.hasDiverged() ? ExitCode.FAILED : ExitCode.MET;

@@ -12,6 +12,7 @@ import dev.skew.rehearse.review.ReviewJson;
 import dev.skew.rehearse.review.ReviewMarkdown;
 import dev.skew.rehearse.review.ReviewPage;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -69,6 +70,8 @@ final class DrillCommand implements Callable<Integer> {
 
   @Mixin private ModelOption model = new ModelOption();
 
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Option(
@@ -99,17 +102,19 @@ final class DrillCommand implements Callable<Integer> {
         throw new BadInputException("--recording and --script cannot be used with a live drill");
       }
       if (scenario != null) {
-        return remote.begin(console, scenario, seed == null ? 1 : seed, model.value());
+        return remote.begin(console, scenario, seed == null ? 1 : seed, model.value(), options);
       }
       model.requireAbsent();
+      options.requireAbsentForSandbox();
       return remote.takePart(console, format.isJson(), reviewFile);
     }
-    InputRun input = input();
+    InputRun input = options.apply(input(), console);
+    AlertingConfig alerting = options.alerting(input, console);
     RunRequest base = input.request();
     DrillScript playbook = playbook(base.scenario());
     RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
     RunListener listener = playbook.typed().isEmpty() ? input.comparing(base, progress) : progress;
-    PlayedDrill drill = PlayedDrill.of(base, playbook, listener);
+    PlayedDrill drill = PlayedDrill.of(base, playbook, alerting, listener);
     console.clearLive();
     boolean diverged = input.reportDivergence(services, console);
     Report report = drill.report();
@@ -127,20 +132,16 @@ final class DrillCommand implements Callable<Integer> {
       new DrillText(console).write(drill, score);
     }
     if (reviewFile != null) {
-      write(drill, reviewFile);
+      write(drill, alerting, reviewFile);
     }
     return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  private void write(PlayedDrill drill, Path file) throws BadInputException {
+  private void write(PlayedDrill drill, AlertingConfig alerting, Path file)
+      throws BadInputException {
     boolean tellsWorths = !file.toString().endsWith(".jsonl");
     Review written =
-        Review.of(
-            services.runner(),
-            drill.request(),
-            drill.log(),
-            drill.request().scenario().model().rules(),
-            tellsWorths);
+        Review.of(services.runner(), drill.request(), drill.log(), alerting, tellsWorths);
     try {
       Files.writeString(file, text(file, written));
     } catch (IOException e) {

@@ -41,7 +41,7 @@ final class EarlierRuns {
       throws BadInputException {
     List<Trend.Run> lived = new ArrayList<>();
     for (Map.Entry<String, InputRun> each : requests(run, which, services, console).entrySet()) {
-      InputRun input = each.getValue();
+      InputRun input = each.getValue().withProfile(run.scenario().monitoring());
       RunRequest request = input.request();
       Monitoring monitoring = new Monitoring(request, List.of());
       long atNanos =
@@ -49,7 +49,9 @@ final class EarlierRuns {
       diverged |= input.reportDivergence(services, console);
       lived.add(
           new Trend.Run(
-              each.getKey(), Trend.figures(monitoring.series(), monitoring.millisAt(atNanos))));
+              each.getKey(),
+              Trend.figures(
+                  monitoring.dashboards(), monitoring.series(), monitoring.millisAt(atNanos))));
     }
     return lived;
   }

@@ -2,7 +2,7 @@ package dev.skew.serve.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
@@ -67,8 +67,12 @@ final class ForkCommand implements Callable<Integer> {
               + "substring of its command. Repeatable.")
   private List<String> without = List.of();
 
-  @Option(names = "--alerts", description = "Also compare alerts, using the built-in rules.")
+  @Option(
+      names = "--alerts",
+      description = "Also compare alerts and notifications. Implied by --rules and --routing.")
   private boolean alerts;
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
 
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -81,9 +85,12 @@ final class ForkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    InputRun input = input();
-    List<RuleGroup> rules = alerts ? input.request().scenario().model().rules() : List.of();
-    RunComparison comparison = compare(input, rules);
+    InputRun input = options.apply(input(), console);
+    AlertingConfig alerting =
+        alerts || options.customizesAlerting(input)
+            ? options.alerting(input, console)
+            : AlertingConfig.of(List.of());
+    RunComparison comparison = compare(input, alerting);
     boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
       new JsonResults(console.out(), "").line(json -> json(json, comparison));
@@ -92,6 +99,13 @@ final class ForkCommand implements Callable<Integer> {
     }
     if (remote.isNamed()) {
       found();
+      if (!options.arguments().isEmpty()) {
+        console
+            .err()
+            .println(
+                "note: the new sandbox keeps the monitoring of its parent; only this comparison uses"
+                    + options.arguments());
+      }
     }
     boolean met = comparison.forked().report().verdict() == Report.Verdict.PASSED;
     return met && !diverged ? ExitCode.MET : ExitCode.FAILED;
@@ -148,14 +162,18 @@ final class ForkCommand implements Callable<Integer> {
     RunJson.timeline(json, future.report());
   }
 
-  private RunComparison compare(InputRun input, List<RuleGroup> rules) throws BadInputException {
+  private RunComparison compare(InputRun input, AlertingConfig alerting) throws BadInputException {
     RunRequest base = input.request();
     SimulationRunner runner =
         (request, listener) -> services.runner().run(request, input.comparing(request, listener));
     try {
       Fork fork = Fork.of(base, at.nanos(), with.stream().map(this::command).toList(), without);
       RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
-      return new ForkRunner(runner, rules, run -> new Thread(run, "baseline").start())
+      return new ForkRunner(
+              runner,
+              alerting.rules(),
+              run -> new Thread(run, "baseline").start(),
+              alerting.routing())
           .compare(fork, () -> progress::onCheckpoint);
     } catch (ForkException e) {
       if (input.isReplayed()) {

@@ -50,6 +50,7 @@ final class ForkText {
         row(Words.clock(base.virtualNanos()), Words.clock(forked.virtualNanos()), "end of the run");
       }
       events("Alerts that fired", comparison.alerts());
+      events("Notifications", comparison.notifications());
       measures(comparison.measures());
       expectations(base.expectations(), forked.expectations());
       criteria(base.criteria(), forked.criteria());

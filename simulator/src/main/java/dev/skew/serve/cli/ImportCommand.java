@@ -8,6 +8,7 @@ import dev.skew.rehearse.incident.Reenactment;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -56,6 +57,8 @@ final class ImportCommand implements Callable<Integer> {
       description = "Virtual time at which the incident starts, such as 30s (default: 0s).")
   private Until begins = new Until(Duration.ZERO);
 
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   ImportCommand(Services services, Console console) {
@@ -75,6 +78,7 @@ final class ImportCommand implements Callable<Integer> {
         diverged = compare(only(timelines));
       } else {
         source.requireNoModel();
+        options.requireAbsent("there is no run to monitor without --scenario or --recording");
         timelines.forEach(this::show);
       }
     } catch (BadFileException e) {
@@ -122,12 +126,17 @@ final class ImportCommand implements Callable<Integer> {
 
   /** Prints the comparison, and returns whether the replay of a recording diverged. */
   private boolean compare(Timeline timeline) throws BadInputException, BadFileException {
-    InputRun input = source.open(services, console);
+    InputRun input = options.apply(source.open(services, console), console);
+    AlertingConfig alerting = options.alerting(input, console);
     RunRequest request =
         Reenactment.request(file.toString(), timeline, input.request(), begins.nanos());
-    Monitoring monitoring = new Monitoring(request, request.scenario().model().rules());
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
     Report report = WhichRun.live(request, input.comparing(request, monitoring), services, console);
-    Reenactment both = Reenactment.of(timeline, report, monitoring, begins.nanos());
+    Reenactment compared = Reenactment.of(timeline, report, monitoring, begins.nanos());
+    Reenactment both =
+        options.customizesAlerting(input)
+            ? compared.withNotifications(monitoring.alerts(alerting, report.virtualNanos()))
+            : compared;
     if (!format.isJson()) {
       new ImportText(console).write(report, both);
     } else {

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli;
 
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.ReplayComparison;
@@ -7,6 +9,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.DivergenceText;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -16,16 +19,25 @@ final class InputRun {
   private final String name;
   private final RunRequest request;
   private final List<Checkpoint> expected;
+  private final List<SourceText> rules;
+  private final Optional<SourceText> routing;
   private final ReplayComparison comparison;
   private final AtomicBoolean replayed = new AtomicBoolean();
 
   /** A run of a scenario file, which cannot diverge. */
   InputRun(RunRequest request) {
-    this("", request, List.of());
+    this("", request, List.of(), List.of(), Optional.empty());
   }
 
   /** A recorded run. Messages refer to it by {@code name}. */
-  InputRun(String name, RunRequest request, List<Checkpoint> expected) {
+  InputRun(
+      String name,
+      RunRequest request,
+      List<Checkpoint> expected,
+      List<SourceText> rules,
+      Optional<SourceText> routing) {
+    this.routing = routing;
+    this.rules = rules;
     this.name = name;
     this.request = request;
     this.expected = expected;
@@ -34,6 +46,25 @@ final class InputRun {
 
   RunRequest request() {
     return request;
+  }
+
+  /** The rule files of the recording; empty for the built-in rules. */
+  List<SourceText> rules() {
+    return rules;
+  }
+
+  /** The Alertmanager configuration of the recording. */
+  Optional<SourceText> routing() {
+    return routing;
+  }
+
+  InputRun withProfile(MonitoringProfile profile) {
+    return new InputRun(
+        name,
+        request.withScenario(request.scenario().withMonitoring(profile)),
+        expected,
+        rules,
+        routing);
   }
 
   long endNanos() {
@@ -46,7 +77,9 @@ final class InputRun {
     return new InputRun(
         name,
         new RunRequest(request.scenario(), request.seed(), request.commands(), untilNanos),
-        newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos));
+        newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos),
+        rules,
+        routing);
   }
 
   /** A run has a checkpoint at each whole second, and one at its end that other runs lack. */

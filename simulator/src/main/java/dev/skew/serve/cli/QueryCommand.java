@@ -1,11 +1,15 @@
 package dev.skew.serve.cli;
 
+import dev.skew.observe.alert.RuleEngine;
+import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.net.URLEncoder;
@@ -14,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +36,9 @@ import picocli.CommandLine.Parameters;
           + " the format of the data field of the Prometheus HTTP API."
     })
 final class QueryCommand implements Callable<Integer> {
+
+  private static final long MAX_EVALUATIONS = 100_000;
+  private static final Pattern RECORDED_NAME = Pattern.compile("[a-z]:[a-z]");
 
   private final Services services;
   private final Console console;
@@ -81,10 +89,11 @@ final class QueryCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "2|3",
-      defaultValue = "3",
       converter = ModeConverter.class,
-      description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
-  private Mode mode = Mode.V3;
+      description = "PromQL semantics: Prometheus 2.42 or 3 (default: the profile's, or 3).")
+  private @Nullable Mode mode;
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
 
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -93,6 +102,7 @@ final class QueryCommand implements Callable<Integer> {
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
   private boolean diverged;
+  private MonitoringProfile profile = MonitoringProfile.DEFAULT;
 
   QueryCommand(Services services, Console console) {
     this.services = services;
@@ -107,12 +117,17 @@ final class QueryCommand implements Callable<Integer> {
       run.requireNoModel();
     }
     if (remote.isNamed()) {
+      options.requireAbsentForSandbox();
       return askServer(asked);
     }
-    Telemetry telemetry = input().open();
+    if (options.routingPath() != null) {
+      console.err().println("note: routing affects notifications, not query results");
+    }
+    Telemetry telemetry = input(asked).open();
     QueryAnswers answers = answers();
     int refused = 0;
-    PromqlEngine engine = new PromqlEngine(PromqlOptions.of(mode));
+    PromqlEngine engine =
+        new PromqlEngine((mode == null ? profile : profile.withMode(mode)).promqlOptions());
     for (String each : asked) {
       try {
         answers.answer(each, evaluate(engine, each, telemetry));
@@ -202,7 +217,7 @@ final class QueryCommand implements Callable<Integer> {
     throw new BadInputException("specify either an expression or --expressions FILE");
   }
 
-  private Telemetry.Input input() throws BadInputException {
+  private Telemetry.Input input(List<String> asked) throws BadInputException {
     if (openMetrics == null && !run.isNamed()) {
       throw new BadInputException(
           "no data source; specify --scenario, --recording, --openmetrics or --server");
@@ -211,14 +226,60 @@ final class QueryCommand implements Callable<Integer> {
       throw new BadInputException(
           "--openmetrics cannot be combined with --scenario or --recording");
     }
-    return openMetrics == null ? this::scraped : new OpenMetricsFile(openMetrics);
+    Path file = openMetrics;
+    return () -> file == null ? scraped(asked) : stored(file);
+  }
+
+  /** The samples of a file, and the series that {@code --rules} derive from them. */
+  private Telemetry stored(Path file) throws BadInputException {
+    profile = options.profile().value();
+    if (options.profile().isGiven()) {
+      console
+          .err()
+          .println(
+              "note: stored samples keep their labels; only the profile's promql_mode and evaluation_interval apply");
+    }
+    options.routing(Model.DEFAULT);
+    Telemetry samples = new OpenMetricsFile(file).open();
+    if (options.rulePaths().isEmpty()) {
+      return samples;
+    }
+    MonitoringProfile evaluation = mode == null ? profile : profile.withMode(mode);
+    RuleFiles rules = RuleFiles.read(options.rulePaths(), Model.DEFAULT, evaluation.dialect());
+    rules.printNotes(console);
+    long spanMillis = samples.lastMillis() - samples.firstMillis();
+    if (rules.groups().stream()
+        .anyMatch(group -> spanMillis / group.intervalMillis() > MAX_EVALUATIONS)) {
+      throw new BadInputException(
+          "%s: --rules would need more than %d evaluations per group; use a shorter file or a longer interval"
+              .formatted(file, MAX_EVALUATIONS));
+    }
+    WrittenSeries series = new WrittenSeries(samples.series());
+    RuleEngine engine =
+        new RuleEngine(
+            rules.groups(),
+            RuleSetup.of(new PromqlEngine(evaluation.promqlOptions()), series, series),
+            samples.firstMillis());
+    while (engine.nextEvaluationMillis() <= samples.lastMillis()) {
+      engine.evaluate(engine.nextEvaluationMillis());
+    }
+    return new Telemetry(series, samples.firstMillis(), samples.lastMillis());
+  }
+
+  /** Built-in rules are evaluated only for queries that can name their output. */
+  private static boolean readsRuleOutput(String query) {
+    return query.contains("ALERTS") || RECORDED_NAME.matcher(query).find();
   }
 
   /** Lives through a run once more, and scrapes it this time. */
-  private Telemetry scraped() throws BadInputException {
-    InputRun input = run.open(services, console);
+  private Telemetry scraped(List<String> asked) throws BadInputException {
+    InputRun input = options.apply(run.open(services, console), console);
     RunRequest request = input.request();
-    Monitoring monitoring = new Monitoring(request, List.of());
+    profile = request.scenario().monitoring();
+    boolean needsRules =
+        options.customizesAlerting(input) || asked.stream().anyMatch(QueryCommand::readsRuleOutput);
+    Monitoring monitoring =
+        new Monitoring(request, needsRules ? options.alerting(input, console).rules() : List.of());
     long endNanos =
         WhichRun.observe(request, input.comparing(request, monitoring), services, console);
     diverged = input.reportDivergence(services, console);

@@ -73,6 +73,11 @@ record RecordingFile(Path file, Recording recording) {
   /** The recorded run with its checkpoints. Warns about a cut file or another version. */
   InputRun open(Services services, Console console) throws BadInputException {
     sayWhatIsOdd(console, services.version());
-    return new InputRun(file.toString(), request(services.parser()), recording.checkpoints());
+    return new InputRun(
+        file.toString(),
+        request(services.parser()),
+        recording.checkpoints(),
+        recording.rules(),
+        recording.routing());
   }
 }

@@ -23,7 +23,7 @@ final class RemoteDrill {
       names = "--claim",
       paramLabel = "DIAGNOSIS",
       description =
-          "Submit a diagnosis in a live drill, such as 'partition etcd-3,etcd-4', or"
+          "Submit a diagnosis in a live drill as 'CLASS NODES', or"
               + " 'nothing' if the cluster is healthy.")
   private @Nullable String claim;
 
@@ -42,7 +42,8 @@ final class RemoteDrill {
    *
    * @param scenario a file of this machine, or a name that the server knows
    */
-  int begin(Console console, Path scenario, long seed, @Nullable Model model)
+  int begin(
+      Console console, Path scenario, long seed, @Nullable Model model, MonitoringOptions options)
       throws BadInputException {
     if (claim != null || hint) {
       throw new BadInputException("--claim and --hint apply to a running drill; omit SCENARIO");
@@ -50,6 +51,7 @@ final class RemoteDrill {
     String text = Files.exists(scenario) ? InputFiles.scenarioText(scenario) : scenario.toString();
     RemoteSandbox server = remote.openServer(System.getenv(), console);
     Map<String, Object> body = new HashMap<>(Map.of("scenario", text, "seed", seed, "drill", true));
+    body.putAll(options.requestFields(console));
     if (model != null) {
       body.put("model", model.number());
     }
@@ -68,7 +70,7 @@ final class RemoteDrill {
     out.println("Trainee commands (investigate, submit a diagnosis, request a hint):");
     out.println("  skew shell " + onCall);
     out.println("  skew query 'up == 0' " + onCall);
-    out.println("  skew drill --claim 'partition etcd-3,etcd-4' " + onCall);
+    out.println("  skew drill --claim 'CLASS NODES' " + onCall);
     out.println("  skew drill --hint " + onCall);
     out.println();
     out.println("Trainer commands (inject a fault, show the score, write the debrief):");

@@ -1,7 +1,9 @@
 package dev.skew.serve.cli;
 
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Recording;
 import dev.skew.rehearse.simulation.ReplayComparison;
 import dev.skew.rehearse.simulation.Report;
@@ -42,6 +44,14 @@ final class ReplayCommand implements Callable<Integer> {
       description = "Recording written by skew run --record or downloaded from a server.")
   private Path file = Path.of("");
 
+  @Option(
+      names = "--alerts",
+      description =
+          "Report alerts and notifications. Implied by --rules, --routing and recorded rules.")
+  private boolean alerts;
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Option(
@@ -59,26 +69,37 @@ final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws BadInputException, IOException {
     RecordingFile recorded = RecordingFile.read(file);
     Recording recording = recorded.recording();
-    recorded.sayWhatIsOdd(console, services.version());
-    RunRequest request = recorded.request(services.parser());
+    InputRun input = options.apply(recorded.open(services, console), console);
     ReplayComparison comparison = new ReplayComparison(recording);
 
-    FinishedRun run = run(request, comparison);
+    FinishedRun run = run(input, comparison);
 
     report(run, recording, comparison);
     return comparison.isEqual() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private FinishedRun run(RunRequest request, ReplayComparison comparison)
+  private FinishedRun run(InputRun input, ReplayComparison comparison)
       throws BadInputException, IOException {
-    long endNanos = request.untilNanos().orElse(request.scenario().duration().toNanos());
+    RunRequest request = input.request();
+    long endNanos = input.endNanos();
+    Optional<AlertingConfig> alerting =
+        alerts || options.customizesAlerting(input)
+            ? Optional.of(options.alerting(input, console))
+            : Optional.empty();
+    Optional<Monitoring> monitoring =
+        alerting.map(config -> new Monitoring(request, config.rules()));
     try (RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.empty())) {
       List<RunListener> listeners =
           files.and(new RunProgress(console, endNanos, services.wallNanos()));
       listeners.add(comparison);
+      monitoring.ifPresent(listeners::add);
+      alerting.ifPresent(listeners::add);
       long beganNanos = services.wallNanos().getAsLong();
       Report report = services.runner().run(request, new Listeners(listeners));
-      return new FinishedRun(report, services.wallNanos().getAsLong() - beganNanos);
+      FinishedRun run = new FinishedRun(report, services.wallNanos().getAsLong() - beganNanos);
+      return monitoring
+          .map(each -> run.with(each.alerts(alerting.orElseThrow(), report.virtualNanos())))
+          .orElse(run);
     } finally {
       console.clearLive();
     }

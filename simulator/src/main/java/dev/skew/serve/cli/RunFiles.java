@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Recording;
 import dev.skew.rehearse.simulation.RecordingWriter;
 import dev.skew.rehearse.simulation.RunListener;
@@ -77,6 +78,15 @@ final class RunFiles implements Closeable {
   }
 
   void beginRecording(ScenarioFile file, RunRequest request, String version) {
+    beginRecording(file, request, version, RuleFiles.NONE, Optional.empty());
+  }
+
+  void beginRecording(
+      ScenarioFile file,
+      RunRequest request,
+      String version,
+      RuleFiles rules,
+      Optional<SourceText> routing) {
     if (recording != null) {
       recording.begin(
           new Recording(
@@ -88,7 +98,12 @@ final class RunFiles implements Closeable {
               request.untilNanos(),
               List.of(),
               Optional.empty(),
-              request.scenario().model()));
+              request.scenario().model(),
+              request.scenario().monitoring().source(),
+              rules.sources().stream()
+                  .map(each -> new SourceText(each.name(), each.text()))
+                  .toList(),
+              routing));
     }
   }
 

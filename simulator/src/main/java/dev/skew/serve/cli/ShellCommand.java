@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
           + " to list the tools, or see docs/shell.md.",
       "",
       "With --server, the shell connects to a sandbox, whose trainer controls virtual"
-          + " time. In a drill, it also accepts 'claim partition etcd-3,etcd-4' and 'hint'."
+          + " time. In a drill, it also accepts 'claim CLASS NODES' and 'hint'."
     })
 final class ShellCommand implements Callable<Integer> {
 
@@ -38,6 +38,8 @@ final class ShellCommand implements Callable<Integer> {
   private final Console console;
 
   @Mixin private RunSource source = new RunSource();
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
   @Option(
@@ -109,18 +111,25 @@ final class ShellCommand implements Callable<Integer> {
   public Integer call() throws BadInputException, IOException {
     if (remote.isNamed()) {
       source.requireNoModel();
+      options.requireAbsentForSandbox();
       return sitDown(
           new RemoteShell(remote.open(System.getenv(), console)),
           "Type 'help' for commands or 'exit' to quit.\n");
     }
-    InputRun input = source.open(services, console);
+    InputRun input = options.apply(source.open(services, console), console);
     RunRequest request = input.request();
     at.requireWithin(request.scenario().duration(), "--at");
     RunProgress progress = new RunProgress(console, at.nanos(), services.wallNanos());
     InputRun past = input.until(OptionalLong.of(Math.min(at.nanos(), input.endNanos())));
     LastCheckpoint last = new LastCheckpoint();
     RunListener listener = past.comparing(past.request(), new Listeners(List.of(progress, last)));
-    try (Desk desk = new Desk(request, at.nanos(), RunbookFiles.read(runbooks), listener)) {
+    try (Desk desk =
+        new Desk(
+            request,
+            at.nanos(),
+            RunbookFiles.read(runbooks),
+            options.alerting(input, console),
+            listener)) {
       console.clearLive();
       boolean diverged = past.reportDivergence(services, console);
       String when = Quantities.duration(at.sinceStart());
