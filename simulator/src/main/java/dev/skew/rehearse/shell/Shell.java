@@ -123,11 +123,10 @@ public final class Shell {
     if (!members.isEmpty()) {
       variables.put(Etcdctl.ENDPOINTS, String.join(",", members));
     }
-    install(monitoring);
-    tools.put("alerts", call -> queries.alerts(call, alerts));
+    install(monitoring, alerts);
   }
 
-  private void install(Monitoring monitoring) {
+  private void install(Monitoring monitoring, LongFunction<AlertHistory> alerts) {
     HostCommands machine = new HostCommands(hosts);
     TimeTools time = new TimeTools(hosts);
     tools.put("etcdctl", new Etcdctl(hosts, variables));
@@ -141,6 +140,7 @@ public final class Shell {
     tools.put("systemctl", new Systemctl(hosts, machine));
     tools.put("tc", machine::silently);
     tools.put("iptables", machine::silently);
+    tools.put("alerts", call -> queries.alerts(call, alerts));
     tools.put("dashboard", queries::dashboard);
     tools.put("promql", queries::promql);
     tools.put("sql", queries::sql);
