@@ -111,6 +111,7 @@ final class HistoryReplay implements TransitionSink {
     history.memory().require(written.estimatedBytes() + logBytes, rule.name());
   }
 
+  @Override
   public void failed(Rule rule, long atMillis, String error) {
     log(rule).fail(atMillis, error);
   }

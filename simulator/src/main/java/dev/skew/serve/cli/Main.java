@@ -54,6 +54,7 @@ public final class Main {
     commands.put("chaos", () -> new ChaosCommand(console));
     commands.put("promql-test", () -> new PromqlTestCommand(console));
     commands.put("tune", () -> new TuneCommand(services, console));
+    commands.put("backtest", () -> new BacktestCommand(console));
     commands.put("test-rules", () -> new TestRulesCommand(console));
     commands.put("warm-up", () -> new WarmUpCommand(services, console));
     commands.put("help", CommandLine.HelpCommand::new);

@@ -48,6 +48,7 @@ class CommandReferenceTest {
           "serve",
           "chaos",
           "tune",
+          "backtest",
           "import",
           "debt",
           "maturity",
