@@ -50,7 +50,7 @@ public record RuleFile(
   }
 
   /**
-   * Reads the text of a file, as strictly as Prometheus does.
+   * Reads the text of a file in any supported form. Rules in other query languages are skipped.
    *
    * @param name as problems show it
    * @throws BadFileException with every problem

@@ -1,5 +1,6 @@
 package dev.skew.observe.template;
 
+import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.template.Execution.Failure;
 import dev.skew.observe.template.Parser.Parsed;
 import java.util.regex.Pattern;
@@ -41,6 +42,11 @@ public final class AlertTemplate {
       int offset = Math.max(0, e.offset() - VARIABLES.length());
       throw new TemplateException(offset, String.valueOf(e.getMessage()));
     }
+  }
+
+  /** A template that expands to the given text, even if that contains actions. */
+  public static AlertTemplate literal(String alert, String text) {
+    return parse(alert, text.contains("{{") ? "{{ " + Quotes.quote(text) + " }}" : text);
   }
 
   /** As it was written. */

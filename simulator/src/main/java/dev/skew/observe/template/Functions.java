@@ -1,5 +1,6 @@
 package dev.skew.observe.template;
 
+import dev.skew.kernel.text.YamlText;
 import static dev.skew.observe.template.Function.Type.ANY;
 import static dev.skew.observe.template.Function.Type.SAMPLE;
 import static dev.skew.observe.template.Function.Type.STRING;
@@ -42,6 +43,7 @@ final class Functions {
     addQueries();
     addNumbers();
     addTexts();
+    addVmalert();
   }
 
   static boolean isKnown(String name) {
@@ -229,6 +231,23 @@ final class Functions {
     addVariadic("js", (values, context) -> Texts.script(GoFormat.print(values)), ANY);
     addVariadic("urlquery", (values, context) -> Texts.urlQuery(GoFormat.print(values)), ANY);
     add("urlQueryEscape", (values, context) -> Texts.urlQuery(text(values, 0)), STRING);
+  }
+
+  /** The additions of vmalert ({@code app/vmalert/templates}). */
+  private static void addVmalert() {
+    add("queryEscape", (values, context) -> Texts.urlQuery(text(values, 0)), STRING);
+    add("pathEscape", (values, context) -> Texts.urlPath(text(values, 0)), STRING);
+    add("htmlEscape", (values, context) -> Texts.html(text(values, 0)), STRING);
+    add("jsonEscape", (values, context) -> YamlText.json(text(values, 0)), STRING);
+    add("quotesEscape", (values, context) -> Texts.jsonContent(text(values, 0)), STRING);
+    add(
+        "crlfEscape",
+        (values, context) -> text(values, 0).replace("\n", "\\n").replace("\r", "\\r"),
+        STRING);
+    add(
+        "parseDurationTime",
+        (values, context) -> Duration.ofMillis(Durations.parse(text(values, 0))),
+        STRING);
   }
 
   private static double number(List<Object> values) {

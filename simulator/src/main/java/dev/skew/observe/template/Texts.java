@@ -1,5 +1,7 @@
 package dev.skew.observe.template;
 
+import dev.skew.kernel.text.YamlText;
+import java.util.List;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
@@ -122,5 +124,20 @@ final class Texts {
         .replace(">", "&gt;")
         .replace("\"", "&#34;")
         .replace("'", "&#39;");
+  }
+
+  /** Go's {@code url.PathEscape}. */
+  static String urlPath(String text) {
+    String escaped = urlQuery(text).replace("+", "%20");
+    for (String kept : List.of("$", "&", "+", ":", "=", "@")) {
+      escaped = escaped.replace(urlQuery(kept), kept);
+    }
+    return escaped;
+  }
+
+  /** A JSON string without its quotes. */
+  static String jsonContent(String text) {
+    String quoted = YamlText.json(text);
+    return quoted.substring(1, quoted.length() - 1);
   }
 }

@@ -1,44 +1,37 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.observe.alert.RuleSource;
-import java.util.ArrayList;
-import java.util.Iterator;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
-import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleEditor;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.promql.Durations;
-import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.template.AlertTemplate;
-import dev.skew.rehearse.tune.Tuning.Addition;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.tune.Tuning.OfRule;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A rule file with what is recommended in it. All else stays as somebody wrote it. */
+/** Applies the recommendations of a tuning to rule files, and keeps the rest of their text. */
 public final class BetterFile {
+  private static final String GROUP = "found_by_tuning";
+  private static final long INTERVAL_MILLIS = 15_000;
+  private static final String COMMENT =
+      "Added by skew tune to detect faults that the rules above miss.";
 
-  /** Stands for a value while its surroundings are looked at; no file can hold it. */
-  private static final String MARK = "\u0000";
-
-  private final String name;
-  private String text;
-
-  private BetterFile(String name, String text) {
-    this.name = name;
-    this.text = text;
-  }
+  private BetterFile() {}
 
   /**
-   * Writes a tuning into the text that it judged.
+   * Edits the file that was tuned.
    *
    * @param name of the file, for problems
-   * @throws BadFileException where its form leaves no room for that
+   * @throws BadFileException if a recommendation cannot be applied
    */
   public static String of(String name, String text, Tuning tuning) throws BadFileException {
     return of(List.of(new RuleSource(name, text)), tuning).get(0).text();
@@ -47,124 +40,83 @@ public final class BetterFile {
   /** Edits several files, whose alerts are those of the tuning, in the same order. */
   public static List<RuleSource> of(List<RuleSource> sources, Tuning tuning)
       throws BadFileException {
-    List<RuleSource> edited = new ArrayList<>();
+    List<RuleEditor> editors = open(sources, Mode.V3);
+    // Some rules are evaluated in Prometheus 2 mode only, or translated differently for it.
+    if (!tuning.rules().isEmpty() && !haveTunedAlerts(editors, tuning)) {
+      editors = open(sources, Mode.V2);
+      if (!haveTunedAlerts(editors, tuning)) {
+        throw new IllegalArgumentException("the tuning is not of these rule files");
+      }
+    }
     Iterator<OfRule> rules = tuning.rules().iterator();
-    for (RuleSource source : sources) {
-      BetterFile file = new BetterFile(source.name(), source.text());
-      int count = file.alerts().size();
-      for (int i = 0; i < count && rules.hasNext(); i++) {
-        OfRule rule = rules.next();
-        if (rule.advice().isPresent()) {
-          file.change(i, rule.advice().get().version().rule());
-        }
+    for (RuleEditor editor : editors) {
+      List<Rule.Alerting> wanted = new ArrayList<>();
+      for (Rule.Alerting alert : editor.alerts()) {
+        Optional<Tuning.Advice> advice = rules.hasNext() ? rules.next().advice() : Optional.empty();
+        wanted.add(advice.map(each -> each.version().rule()).orElse(alert));
       }
-      if (edited.size() == sources.size() - 1) {
-        file.append(new LinkedHashSet<>(tuning.additions().values()));
-      }
-      file.alerts();
-      edited.add(new RuleSource(source.name(), file.text));
+      editor.change(wanted);
+    }
+    RuleGroup added = additions(tuning, editors);
+    boolean isDone = added.rules().isEmpty();
+    for (int i = editors.size() - 1; i >= 0 && !isDone; i--) {
+      isDone = editors.get(i).append(added, COMMENT);
+    }
+    List<RuleSource> edited = new ArrayList<>(editors.stream().map(RuleEditor::source).toList());
+    if (!isDone) {
+      edited.add(withComment(edited.remove(edited.size() - 1), added));
     }
     return edited;
   }
 
-  private List<Rule.Alerting> alerts() throws BadFileException {
-    return RuleFile.read(name, text, RuleFile.Dialect.DEFAULT).groups().stream()
+  private static List<RuleEditor> open(List<RuleSource> sources, Mode mode)
+      throws BadFileException {
+    RuleFile.Dialect dialect =
+        new RuleFile.Dialect(mode, RuleFile.Dialect.DEFAULT.intervalMillis());
+    List<RuleEditor> editors = new ArrayList<>();
+    for (RuleSource source : sources) {
+      editors.add(new RuleEditor(source, dialect));
+    }
+    return editors;
+  }
+
+  private static boolean haveTunedAlerts(List<RuleEditor> editors, Tuning tuning) {
+    return editors.stream()
+        .flatMap(editor -> editor.alerts().stream())
+        .map(alert -> PromqlEngine.format(alert.expression()))
+        .toList()
+        .equals(
+            tuning.rules().stream()
+                .map(each -> PromqlEngine.format(each.rule().expression()))
+                .toList());
+  }
+
+  /** The added alerts, after those of their recording rules that the files do not have yet. */
+  private static RuleGroup additions(Tuning tuning, List<RuleEditor> editors) {
+    Set<Rule> rules = new LinkedHashSet<>();
+    tuning.additions().values().forEach(each -> rules.addAll(each.reads()));
+    editors.stream()
+        .flatMap(editor -> editor.groups().stream())
         .flatMap(group -> group.rules().stream())
-        .filter(Rule.Alerting.class::isInstance)
-        .map(Rule.Alerting.class::cast)
-        .toList();
+        .forEach(
+            own ->
+                rules.removeIf(
+                    rule ->
+                        rule.name().equals(own.name())
+                            && rule.expression().equals(own.expression())));
+    tuning.additions().values().forEach(each -> rules.add(each.rule()));
+    return new RuleGroup("", GROUP, INTERVAL_MILLIS, 0, 0, List.copyOf(rules));
   }
 
-  /** Each change moves what stands behind it, so that the file is read again before the next. */
-  private void change(int alert, Rule.Alerting better) throws BadFileException {
-    Rule.Alerting present = alerts().get(alert);
-    if (present.forMillis() != better.forMillis()) {
-      String hold = Durations.format(better.forMillis());
-      Optional<YamlValue> field = Optional.ofNullable(present.source().get("for"));
-      text =
-          field.isPresent()
-              ? field.get().replacedBy(hold)
-              : behind(expression(present), "for: " + hold);
+  /** For a file that cannot hold another Prometheus group. JSON has no comments. */
+  private static RuleSource withComment(RuleSource source, RuleGroup added) {
+    if (source.text().stripLeading().startsWith("{")) {
+      return source;
     }
-    if (!present.expression().equals(better.expression())) {
-      YamlValue field = expression(alerts().get(alert));
-      String ending = field.source().substring(field.source().stripTrailing().length());
-      text = field.replacedBy(quoted(better.expression()) + ending);
-    }
-  }
-
-  private static YamlValue expression(Rule.Alerting alert) {
-    return Optional.ofNullable(alert.source().get("expr")).orElseThrow();
-  }
-
-  /** Another field of the same rule, on a line of its own where the others have one. */
-  private static String behind(YamlValue value, String field) {
-    String marked = value.replacedBy(MARK);
-    String before = marked.substring(0, marked.indexOf(MARK));
-    String after = marked.substring(before.length() + 1);
-    if (after.stripLeading().startsWith(",") || after.stripLeading().startsWith("}")) {
-      return before + value.source() + ", " + field + after;
-    }
-    int column = before.lastIndexOf("expr") - before.lastIndexOf('\n') - 1;
-    String line = " ".repeat(column) + field + "\n";
-    if (value.source().endsWith("\n")) {
-      return before + value.source() + line + after;
-    }
-    int end = after.indexOf('\n') + 1; // behind a comment
-    return end == 0
-        ? before + value.source() + after + "\n" + line
-        : before + value.source() + after.substring(0, end) + line + after.substring(end);
-  }
-
-  private void append(Set<Addition> additions) {
-    if (additions.isEmpty()) {
-      return;
-    }
-    String margin = text.lines().anyMatch(line -> line.startsWith("- ")) ? "" : "  ";
-    StringBuilder group = new StringBuilder(text.endsWith("\n") ? text : text + "\n");
-    group
-        .append("\n")
-        .append(margin)
-        .append("# Added by skew tune to detect faults that the rules above miss.\n");
-    group.append(margin).append("- name: found_by_tuning\n");
-    group.append(margin).append("  interval: 15s\n");
-    group.append(margin).append("  rules:\n");
-    Set<Rule.Recording> recordings = new LinkedHashSet<>();
-    additions.forEach(each -> recordings.addAll(each.reads()));
-    for (Rule.Recording each : recordings) {
-      field(group, margin + "  - ", "record", each.name());
-      field(group, margin + "    ", "expr", quoted(each.expression()));
-    }
-    Set<Rule.Alerting> alerts = new LinkedHashSet<>();
-    additions.forEach(each -> alerts.add(each.rule()));
-    for (Rule.Alerting each : alerts) {
-      field(group, margin + "  - ", "alert", each.name());
-      field(group, margin + "    ", "expr", quoted(each.expression()));
-      field(group, margin + "    ", "for", Durations.format(each.forMillis()));
-      texts(group, margin + "    ", "labels", each.labels());
-      texts(group, margin + "    ", "annotations", each.annotations());
-    }
-    text = group.toString();
-  }
-
-  private static void texts(
-      StringBuilder into, String margin, String field, Map<String, AlertTemplate> texts) {
-    if (!texts.isEmpty()) {
-      into.append(margin).append(field).append(":\n");
-      texts.forEach((name, each) -> field(into, margin + "  ", name, quoted(each.text())));
-    }
-  }
-
-  private static void field(StringBuilder into, String margin, String name, String value) {
-    into.append(margin).append(name).append(": ").append(value).append('\n');
-  }
-
-  private static String quoted(Expr expression) {
-    return quoted(PromqlEngine.format(expression));
-  }
-
-  /** As YAML takes it; without quotes where it needs none. */
-  private static String quoted(String text) {
-    return text.matches("[A-Za-z_(][\\w ()<>=.*/+-]*") ? text : YamlText.quoted(text);
+    StringBuilder text = new StringBuilder(source.text());
+    text.append(source.text().endsWith("\n") ? "" : "\n");
+    text.append(YamlText.comment("skew tune also recommends these Prometheus rules:"));
+    PlainRules.text(List.of(added)).lines().map(YamlText::comment).forEach(text::append);
+    return new RuleSource(source.name(), text.toString());
   }
 }

@@ -1,0 +1,104 @@
+package dev.skew.observe.alert;
+
+import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Rule groups, found inside whatever wraps them.
+ *
+ * @param body the map that has the key {@code groups}, or that is a single group
+ * @param kind of the Kubernetes resource; empty for a plain file, also inside a ConfigMap
+ */
+public record RuleDocument(YamlValue body, String kind) {
+  public static final YamlTree.Kind FILE = new YamlTree.Kind("a rule file", "groups");
+
+  private static final String GRAFANA_KIND = "GrafanaAlertRuleGroup";
+  private static final Set<String> KINDS = Set.of("PrometheusRule", "VMRule", GRAFANA_KIND);
+  private static final Pattern RULE_KEY =
+      Pattern.compile(
+          "(?m)(?:^[ \\t-]*+|[{,] ?)(?:(?:alert|record|datasourceUid):[ \\t]++[^\\s{]"
+              + "|\"(?:alert|record|datasourceUid)\": ?\")");
+  private static final Pattern RULES_KEY = Pattern.compile("\\brules\"?:");
+  private static final Pattern FILE_KEY =
+      Pattern.compile("(?m)^\\uFEFF?(?:groups *:|kind: *[\"']?(?:PrometheusRule|VMRule)\\b)");
+
+  /** The rules in a YAML document; none if it is something else. */
+  public static List<RuleDocument> in(YamlValue document) {
+    String kind = document.textAt("kind");
+    List<RuleDocument> found = new ArrayList<>();
+    if (kind.endsWith("List")) {
+      document.itemsAt("items").forEach(item -> found.addAll(in(item)));
+    } else if (kind.equals("ConfigMap")) {
+      YamlValue data = document.at("data");
+      for (YamlValue file : data == null ? List.<YamlValue>of() : data.peekEntries().values()) {
+        if (resemblesRules(file.textAt())) {
+          file.embedded(FILE).stream()
+              .filter(RuleDocument::isPlain)
+              .forEach(inner -> found.add(new RuleDocument(inner, "")));
+        }
+      }
+    } else if (KINDS.contains(kind) || hasRules(document.itemsAt("spec", "groups"))) {
+      YamlValue spec = document.at("spec");
+      if (spec == null) {
+        document.reject("spec is required; a " + kind + " has its rules there");
+      } else if (!spec.isEmpty()) {
+        found.add(new RuleDocument(spec, kind));
+      }
+    } else if (kind.isEmpty() && isPlain(document)) {
+      found.add(new RuleDocument(document, ""));
+    }
+    return found;
+  }
+
+  /** Judges by the text alone, for files that may not be valid YAML. */
+  public static boolean resemblesRules(String text) {
+    return FILE_KEY.matcher(text).find()
+        || (RULES_KEY.matcher(text).find() && RULE_KEY.matcher(text).find());
+  }
+
+  /** Includes files with a misspelled or missing {@code groups}, which must be reported. */
+  private static boolean isPlain(YamlValue document) {
+    Map<String, YamlValue> entries = document.peekEntries();
+    String key = Nearest.of("groups", entries.keySet()).orElse("");
+    return key.equals("groups")
+        || hasRules(document.itemsAt(key))
+        || hasRules(document.itemsAt())
+        || hasRules(List.of(document));
+  }
+
+  private static boolean hasRules(List<YamlValue> groups) {
+    return groups.stream()
+        .flatMap(group -> group.itemsAt("rules").stream())
+        .anyMatch(
+            rule -> rule.at("alert") != null || rule.at("record") != null || isGrafanaRule(rule));
+  }
+
+  private static boolean isGrafanaRule(YamlValue rule) {
+    return rule.at("data") != null && rule.at("title") != null;
+  }
+
+  /** The ruler APIs of Mimir and Grafana take one group per document. */
+  boolean isSingleGroup() {
+    return body.at("groups") == null && body.at("rules") != null;
+  }
+
+  List<YamlValue> groups() {
+    return isSingleGroup() ? List.of(body) : body.itemsAt("groups");
+  }
+
+  List<YamlValue> rules() {
+    return groups().stream().flatMap(group -> group.itemsAt("rules").stream()).toList();
+  }
+
+  boolean isGrafana() {
+    return kind.equals(GRAFANA_KIND)
+        || body.textAt("apiVersion").equals("1")
+        || rules().stream().anyMatch(RuleDocument::isGrafanaRule);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.skew.observe.alert;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlEdit;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Changes the rules in the text of a file of any form, and reads each result to verify it. */
+public final class RuleEditor {
+  private final RuleFile.Dialect dialect;
+  private String text;
+  private RuleFile file;
+
+  public RuleEditor(RuleSource source, RuleFile.Dialect dialect) throws BadFileException {
+    this.dialect = dialect;
+    this.text = source.text();
+    this.file = RuleFile.read(source.name(), text, dialect);
+  }
+
+  public RuleSource source() {
+    return new RuleSource(file.name(), text);
+  }
+
+  public List<RuleGroup> groups() {
+    return file.groups();
+  }
+
+  public List<Rule.Alerting> alerts() {
+    return alerts(file);
+  }
+
+  private static List<Rule.Alerting> alerts(RuleFile file) {
+    return file.groups().stream()
+        .flatMap(group -> group.rules().stream())
+        .filter(Rule.Alerting.class::isInstance)
+        .map(Rule.Alerting.class::cast)
+        .toList();
+  }
+
+  /**
+   * Gives every alert the expression and the {@code for} of its counterpart. An anchor precedes its
+   * aliases, so an alert that inherited a change is set back when its turn comes.
+   *
+   * @throws BadFileException if that is not possible without changing something else
+   */
+  public void change(List<Rule.Alerting> wanted) throws BadFileException {
+    List<YamlValue> before = otherValues();
+    for (int i = 0; i < wanted.size(); i++) {
+      changeFor(i, wanted.get(i).forMillis());
+      changeExpression(i, wanted.get(i));
+    }
+    List<Rule.Alerting> actual = alerts();
+    for (int i = 0; i < wanted.size(); i++) {
+      Rule.Alerting alert = actual.get(i);
+      if (alert.forMillis() != wanted.get(i).forMillis() || !isSameQuery(alert, wanted.get(i))) {
+        fail(name(alert), "cannot change " + alert.name() + " in place; edit this rule by hand");
+      }
+    }
+    List<YamlValue> after = otherValues();
+    for (int i = 0; i < before.size(); i++) {
+      if (i >= after.size() || !before.get(i).text().equals(after.get(i).text())) {
+        fail(before.get(i), "shares a YAML anchor with a changed alert; give it its own value");
+      }
+    }
+  }
+
+  private void changeFor(int index, long millis) {
+    Rule.Alerting alert = alerts().get(index);
+    if (alert.forMillis() != millis) {
+      YamlValue rule = name(alert).parent();
+      YamlValue field = rule.at("for");
+      YamlValue query = rule.at("expr");
+      String value = Durations.format(millis);
+      String edited =
+          field == null
+              ? YamlEdit.addAfter(query == null ? name(alert) : query, "for", value)
+              : YamlEdit.set(field, value);
+      accept(edited, read -> alerts(read).get(index).forMillis() == millis);
+    }
+  }
+
+  private void changeExpression(int index, Rule.Alerting wanted) {
+    Rule.Alerting alert = alerts().get(index);
+    if (isSameQuery(alert, wanted)) {
+      return;
+    }
+    for (String edited :
+        ExpressionEdits.candidates(name(alert).parent(), alert.expression(), wanted.expression())) {
+      if (accept(edited, read -> isSameQuery(alerts(read).get(index), wanted))) {
+        return;
+      }
+    }
+  }
+
+  /** Appends a group to the last list of PromQL groups. Returns false if there is no such list. */
+  public boolean append(RuleGroup group, String comment) {
+    List<RuleGroup> all = Stream.concat(groups().stream(), Stream.of(group)).toList();
+    Map<String, Object> added =
+        PlainRules.group(PlainRules.withUniqueNames(all).get(all.size() - 1));
+    List<Map<String, Object>> before = groups().stream().map(PlainRules::group).toList();
+    Predicate<RuleFile> isOnlyChange =
+        read -> {
+          List<Map<String, Object>> after = new ArrayList<>();
+          read.groups().forEach(each -> after.add(PlainRules.group(each)));
+          return after.remove(added) && after.equals(before);
+        };
+    List<RuleDocument> documents = documents();
+    for (int i = documents.size() - 1; i >= 0; i--) {
+      RuleDocument document = documents.get(i);
+      YamlValue list = document.body().at("groups");
+      if (list != null
+          && list.isList()
+          && !document.isGrafana()
+          && GroupReader.language(document, dialect) != QueryLanguage.LOGQL
+          && accept(YamlEdit.append(list, added, comment), isOnlyChange)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean accept(String edited, Predicate<RuleFile> isRight) {
+    try {
+      RuleFile read = RuleFile.read(file.name(), edited, dialect);
+      if (alerts(read).size() < alerts().size() || !isRight.test(read)) {
+        return false;
+      }
+      text = edited;
+      file = read;
+      return true;
+    } catch (BadFileException e) {
+      return false;
+    }
+  }
+
+  /** Every scalar of the groups, except those that are verified as parts of an alert. */
+  private List<YamlValue> otherValues() {
+    List<Problem> alerts = alerts().stream().map(each -> place(name(each).parent())).toList();
+    List<YamlValue> scalars = new ArrayList<>();
+    documents().forEach(document -> collect(document.body(), alerts, scalars));
+    return scalars;
+  }
+
+  private static void collect(YamlValue value, List<Problem> alerts, List<YamlValue> scalars) {
+    Map<String, YamlValue> entries = value.peekEntries();
+    if (value.isScalar()) {
+      scalars.add(value);
+    } else if (value.parent().isList() && alerts.contains(place(value))) {
+      List.of("for", "expr", "data").forEach(entries::remove);
+    }
+    entries.values().forEach(each -> collect(each, alerts, scalars));
+    value.itemsAt().forEach(each -> collect(each, alerts, scalars));
+  }
+
+  private List<RuleDocument> documents() {
+    return new RuleFileReader(file.name(), dialect).documents(text);
+  }
+
+  private static boolean isSameQuery(Rule one, Rule other) {
+    return PromqlEngine.format(one.expression()).equals(PromqlEngine.format(other.expression()));
+  }
+
+  private static YamlValue name(Rule.Alerting alert) {
+    return Objects.requireNonNull(alert.source().get("alert"));
+  }
+
+  private static Problem place(YamlValue value) {
+    return value.problem(0, "");
+  }
+
+  private void fail(YamlValue value, String message) throws BadFileException {
+    Problems problems = new Problems(file.name());
+    problems.add(place(value).line(), place(value).column(), value.path(), message);
+    problems.throwIfAny();
+  }
+}

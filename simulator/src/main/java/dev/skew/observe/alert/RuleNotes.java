@@ -1,0 +1,44 @@
+package dev.skew.observe.alert;
+
+import dev.skew.kernel.text.Nodes;
+import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.YamlValue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the skipped rules of a file, and one note per topic. */
+final class RuleNotes {
+  private static final int MAX_LISTED = 8;
+
+  private final Map<String, Set<String>> topics = new LinkedHashMap<>();
+  private final List<SkippedRule> skipped = new ArrayList<>();
+
+  void add(String topic, String subject) {
+    topics.computeIfAbsent(topic, unused -> new LinkedHashSet<>()).add(Nodes.shorten(subject));
+  }
+
+  void skip(String name, YamlValue rule, UnsupportedRuleException cause) {
+    Problem at = rule.problem(0, String.valueOf(cause.getMessage()));
+    skipped.add(
+        new SkippedRule(name, at.file() + ":" + at.line() + ":" + at.column(), at.message()));
+  }
+
+  RuleFile toFile(String file, List<RuleGroup> groups) {
+    List<String> notes = new ArrayList<>();
+    topics.forEach(
+        (topic, subjects) -> {
+          String listed = String.join(", ", subjects.stream().limit(MAX_LISTED).toList());
+          int more = subjects.size() - MAX_LISTED;
+          notes.add(
+              file + ": " + topic + ": " + listed + (more > 0 ? " and " + more + " more" : ""));
+        });
+    if (skipped.isEmpty() && groups.stream().allMatch(group -> group.rules().isEmpty())) {
+      notes.add(file + ": contains no rules");
+    }
+    return new RuleFile(file, groups, notes, skipped);
+  }
+}
