@@ -13,31 +13,35 @@ import java.util.stream.IntStream;
 
 /** Proposes edits of a file that may give a rule another expression, the smallest edit first. */
 final class ExpressionEdits {
-  private static final int MAX_CANDIDATES = 16;
+  private static final int MAX_CANDIDATES = 32;
   private static final String NUMBER = "-?\\d*+\\.?\\d*+(?<=\\d)(?:[eE][+-]?\\d++)?";
-  private static final Pattern CONSTANT =
-      Pattern.compile("(?<![\\w.])" + NUMBER + "(?: *+[*/] *+" + NUMBER + ")*+");
+  private static final String ARITHMETIC = NUMBER + "(?: *+[*/+-] *+" + NUMBER + ")*+";
+  private static final List<Pattern> CONSTANTS =
+      List.of(
+          Pattern.compile("(?<![\\w.])" + NUMBER),
+          Pattern.compile("(?<![\\w.])" + ARITHMETIC),
+          Pattern.compile("\\( *+" + ARITHMETIC + " *+\\)"));
 
   private ExpressionEdits() {}
 
-  private record Difference(Expr before, Expr after) {
-    /** The smallest subexpression that contains every change. */
-    Difference narrowed() {
-      List<Expr> old = before.children();
-      List<Expr> changed = after.children();
-      int[] different =
-          IntStream.range(0, old.size() == changed.size() ? old.size() : 0)
-              .filter(i -> !old.get(i).equals(changed.get(i)))
-              .toArray();
-      return different.length == 1
-          ? new Difference(old.get(different[0]), changed.get(different[0])).narrowed()
-          : this;
+  record Difference(Expr before, Expr after) {}
+
+  /** The smallest subexpressions that differ, in the order of the text. */
+  static List<Difference> differences(Expr before, Expr after) {
+    if (PromqlEngine.format(before).equals(PromqlEngine.format(after))) {
+      return List.of();
     }
+    List<Difference> inner = new ArrayList<>();
+    if (before.children().size() == after.children().size()) {
+      for (int i = 0; i < before.children().size(); i++) {
+        inner.addAll(differences(before.children().get(i), after.children().get(i)));
+      }
+    }
+    return inner.isEmpty() ? List.of(new Difference(before, after)) : inner;
   }
 
-  /** Texts of the whole file. */
-  static List<String> candidates(YamlValue rule, Expr present, Expr wanted) {
-    Difference difference = new Difference(present, wanted).narrowed();
+  /** Texts of the whole file that may remove a difference. */
+  static List<String> candidates(YamlValue rule, Difference difference, Expr wanted) {
     String replacement = PromqlEngine.format(difference.after());
     List<String> edits = new ArrayList<>();
     YamlValue query = rule.at("expr");
@@ -52,13 +56,13 @@ final class ExpressionEdits {
     }
     String old = normalized(PromqlEngine.format(difference.before()));
     for (YamlValue scalar : grafanaScalars(rule)) {
-      for (MatchResult match : CONSTANT.matcher(scalar.textAt()).results().toList()) {
+      for (MatchResult match : CONSTANTS.stream().flatMap(each -> each.matcher(scalar.textAt()).results()).toList()) {
         if (normalized(match.group()).equals(old) && edits.size() < MAX_CANDIDATES) {
           edits.add(YamlEdit.replace(scalar, match.start(), match.end(), replacement));
         }
       }
     }
-    return edits;
+    return edits.stream().distinct().toList();
   }
 
   private static String normalized(String constant) {

@@ -1,5 +1,7 @@
 package dev.skew.observe.alert;
 
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.alert.ExpressionEdits.Difference;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Problems;
@@ -90,12 +92,18 @@ public final class RuleEditor {
 
   private void changeExpression(int index, Rule.Alerting wanted) {
     Rule.Alerting alert = alerts().get(index);
-    if (isSameQuery(alert, wanted)) {
+    Expr target = wanted.expression();
+    List<Difference> open = ExpressionEdits.differences(alert.expression(), target);
+    if (open.isEmpty()) {
       return;
     }
-    for (String edited :
-        ExpressionEdits.candidates(name(alert).parent(), alert.expression(), wanted.expression())) {
-      if (accept(edited, read -> isSameQuery(alerts(read).get(index), wanted))) {
+    Predicate<RuleFile> isCloser =
+        read ->
+            ExpressionEdits.differences(alerts(read).get(index).expression(), target).size()
+                < open.size();
+    for (String edited : ExpressionEdits.candidates(name(alert).parent(), open.get(0), target)) {
+      if (accept(edited, isCloser)) {
+        changeExpression(index, wanted);
         return;
       }
     }

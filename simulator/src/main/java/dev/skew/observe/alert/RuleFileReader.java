@@ -36,14 +36,21 @@ final class RuleFileReader {
 
   List<RuleDocument> documents(String text) {
     List<RuleDocument> documents = new ArrayList<>();
-    List<YamlValue> roots = YamlValue.readAll(text, RuleDocument.FILE, problems);
-    for (YamlValue root : roots) {
-      List<RuleDocument> found = RuleDocument.in(root);
-      documents.addAll(found);
-      if (found.isEmpty() && root.textAt("kind").isEmpty()) {
-        documents.add(new RuleDocument(root, ""));
-      } else if (found.isEmpty()) {
-        notes.add("skipped documents without rules", root.textAt("kind"));
+    List<YamlValue> others = new ArrayList<>();
+    for (YamlValue root : YamlValue.readAll(text, RuleDocument.FILE, problems)) {
+      if (!documents.addAll(RuleDocument.in(root))) {
+        others.add(root);
+      }
+    }
+    boolean hasRules = !documents.isEmpty();
+    for (YamlValue other : others) {
+      String kind = other.textAt("kind");
+      if (hasRules || !kind.isEmpty()) {
+        notes.add(
+            "skipped documents without rules",
+            kind.isEmpty() ? "line " + other.problem(0, "").line() : kind);
+      } else {
+        documents.add(new RuleDocument(other, "")); // its reader reports what is wrong
       }
     }
     return documents;

@@ -1,5 +1,6 @@
 package dev.skew.observe.ruletest;
 
+import dev.skew.observe.alert.SkippedRule;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Mode;
@@ -44,6 +45,11 @@ public record RuleTestFile(
    * @param groups of the files that it names, in their order
    */
   public RuleTestReport run(List<RuleGroup> groups) {
-    return new RuleTestRunner(this, groups).run();
+    return run(groups, List.of());
+  }
+
+  /** A check of a skipped alert fails, even if it expects no alert. */
+  public RuleTestReport run(List<RuleGroup> groups, List<SkippedRule> skipped) {
+    return new RuleTestRunner(this, groups, skipped).run();
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.observe.ruletest;
 
+import dev.skew.observe.alert.SkippedRule;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Phases;
@@ -32,11 +33,13 @@ final class RuleTestRunner {
 
   private final RuleTestFile file;
   private final List<RuleGroup> groups;
+  private final List<SkippedRule> skipped;
   private final PromqlEngine engine;
   private final List<Problem> failures = new ArrayList<>();
   private int checks;
 
-  RuleTestRunner(RuleTestFile file, List<RuleGroup> groups) {
+  RuleTestRunner(RuleTestFile file, List<RuleGroup> groups, List<SkippedRule> skipped) {
+    this.skipped = skipped;
     this.file = file;
     this.groups =
         groups.stream()
@@ -92,6 +95,12 @@ final class RuleTestRunner {
 
   private void check(RuleTest test, AlertCheck check, List<RuleStatus> statuses) {
     checks++;
+    for (SkippedRule rule : skipped) {
+      if (rule.name().equals(check.alert())) {
+        fail(test, check.source().problem(0, rule.name() + " cannot be tested: " + rule.reason()));
+        return;
+      }
+    }
     List<String> actual = new ArrayList<>();
     for (RuleStatus status : statuses) {
       for (RuleStatus.Alert each : status.alerts()) {

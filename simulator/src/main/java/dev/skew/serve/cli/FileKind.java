@@ -1,5 +1,11 @@
 package dev.skew.serve.cli;
 
+import java.util.Collections;
+import java.util.List;
+import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.RuleDocument;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,18 +28,32 @@ enum FileKind {
   RUNBOOK;
 
   private static final Pattern KEY = Pattern.compile("^(\\w+) *:", Pattern.MULTILINE);
+  private static final Set<String> SCENARIO_KEYS = Set.of("topology", "timeline", "expect");
+  private static final Set<String> PROMETHEUS_KEYS = Set.of("global", "scrape_configs", "alerting");
+  private static final Set<String> PROFILE_KEYS =
+      Set.of("extends", "promql_mode", "scrape_interval", "scrape_timeout", "evaluation_interval",
+          "labels", "relabel_configs", "metric_relabel_configs", "jobs");
 
   /** A file that is none of the others is a scenario, whose reader says what it lacks. */
   static FileKind of(String text) {
+    Problems problems = new Problems("");
+    List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
     Set<String> keys = new HashSet<>();
-    Matcher key = KEY.matcher(text);
-    while (key.find()) {
-      keys.add(key.group(1));
+    documents.forEach(document -> keys.addAll(document.peekEntries().keySet()));
+    if (problems.count() > 0) {
+      KEY.matcher(text).results().forEach(key -> keys.add(key.group(1)));
+    } else if (keys.isEmpty() && documents.stream().allMatch(YamlValue::isMap)) {
+      return RULES; // generators write an empty file when there are no rules
     }
-    if (keys.contains("groups")) {
+    if (documents.stream().anyMatch(document -> !RuleDocument.in(document).isEmpty())
+        || (problems.count() > 0 && RuleDocument.resemblesRules(text))) {
       return RULES;
     }
-    if (keys.contains("rule_files")) {
+    return byKeys(keys, text);
+  }
+
+  private static FileKind byKeys(Set<String> keys, String text) {
+    if (keys.contains("rule_files") && Collections.disjoint(keys, PROMETHEUS_KEYS)) {
       return RULE_TESTS;
     }
     if (keys.contains("decision")) {
@@ -42,6 +62,14 @@ enum FileKind {
     if (keys.contains("runbook")) {
       return RUNBOOK;
     }
-    return keys.contains("receivers") ? ROUTING : SCENARIO;
+    if (!Collections.disjoint(keys, SCENARIO_KEYS)) {
+      return SCENARIO;
+    }
+    if (keys.contains("receivers") /*ROUTING*/) {
+      return ROUTING;
+    }
+    // Other tools also use jobs and labels, so most keys must match, allowing for typos.
+    long matching = keys.stream().filter(key -> Nearest.of(key, PROFILE_KEYS).isPresent()).count();
+    return 2 * matching > keys.size() ? PROFILE : SCENARIO;
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.kernel.text.YamlTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -70,7 +71,7 @@ final class InputFiles {
   }
 
   static String ruleText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.RULES), "a rule file");
+    return text(locate(file, BuiltIns.Kind.RULES), "a rule file", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
   static String profileText(Path file) throws BadInputException {
@@ -78,7 +79,7 @@ final class InputFiles {
   }
 
   static String routingText(Path file) throws BadInputException {
-    return text(file, "a configuration");
+    return text(file, "a configuration", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
   static String expressionsText(Path file) throws BadInputException {
@@ -86,11 +87,20 @@ final class InputFiles {
   }
 
   static String text(Path file, String what) throws BadInputException {
+    return text(file, what, TEXT_BYTES_MAX);
+  }
+
+  /** A file of any kind. Its reader may have a lower limit. */
+  static String anyText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.values()), "an input file", YamlTree.MAX_STREAM_CHARACTERS);
+  }
+
+  private static String text(Path file, String what, int maxBytes) throws BadInputException {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(TEXT_BYTES_MAX + 1);
-      if (bytes.length > TEXT_BYTES_MAX) {
+      byte[] bytes = in.readNBytes(maxBytes + 1);
+      if (bytes.length > maxBytes) {
         throw new BadInputException(
-            file + ": exceeds the size limit for " + what + " (" + TEXT_BYTES_MAX + " bytes)");
+            file + ": exceeds the size limit for " + what + " (" + maxBytes + " bytes)");
       }
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli;
 
+import java.util.function.UnaryOperator;
+import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
@@ -90,22 +92,37 @@ record RuleFiles(
    * Writes what they find in a run as a file that promtool tests, and the shipped ones beside it.
    */
   void writeTest(ScrapedRun run, Path target) throws IOException {
+    writeTest(run, target, UnaryOperator.identity());
+  }
+
+  /** Rules that promtool cannot load as they are get a plain copy beside the test. */
+  void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn)
+      throws IOException {
     Path folder = target.toAbsolutePath().normalize().getParent();
-    List<String> files = new ArrayList<>();
-    for (Path each : this.files.isEmpty() ? named : this.files.stream().map(Entry::path).toList()) {
-      Path file = each.toAbsolutePath().normalize();
-      files.add((folder == null ? file : folder.relativize(file)).toString());
-    }
+    List<String> names = new ArrayList<>();
+    List<RuleGroup> tested = groups;
     if (named.isEmpty()) {
-      String stem = String.valueOf(target.getFileName()).replaceFirst("(\\.tests)?\\.ya?ml$", "");
       for (RulePack pack : RulePack.standardPacks()) {
-        Path copy = target.resolveSibling(stem + "." + pack.fileName());
-        Files.writeString(copy, model.ruleText(pack));
-        files.add(String.valueOf(copy.getFileName()));
+        names.add(writeBeside(target, pack.fileName(), adaptBuiltIn.apply(model.ruleText(pack))));
       }
+    } else if (files.stream().allMatch(file -> PlainRules.isPlain(file.rules(), file.text()))) {
+      for (Path each : files.isEmpty() ? named : files.stream().map(Entry::path).toList()) {
+        Path file = each.toAbsolutePath().normalize();
+        names.add((folder == null ? file : folder.relativize(file)).toString());
+      }
+    } else {
+      tested = PlainRules.withUniqueNames(groups);
+      names.add(writeBeside(target, "plain-rules.yml", PlainRules.text(tested)));
     }
     try (Writer out = Files.newBufferedWriter(target)) {
-      RuleTestWriter.write(run, groups, files, out);
+      RuleTestWriter.write(run, tested, names, out);
     }
+  }
+
+  private static String writeBeside(Path test, String suffix, String text) throws IOException {
+    String stem = String.valueOf(test.getFileName()).replaceFirst("(\\.tests)?\\.ya?ml$", "");
+    String name = stem + "." + suffix;
+    Files.writeString(test.resolveSibling(name), text);
+    return name;
   }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
 final class RuleLoader {
   private static final int MAX_TOTAL_CHARACTERS = 32 << 20;
   private static final int MAX_LISTED = 5;
+  private static final Set<FileKind> COMPANIONS = Set.of(FileKind.RULE_TESTS, FileKind.ROUTING, FileKind.PROFILE);
 
   private final RuleFile.Dialect dialect;
   private final Set<Path> visited = new HashSet<>();
@@ -37,20 +38,30 @@ final class RuleLoader {
         if (Files.isDirectory(path)) {
           addDirectory(path);
         } else {
-          add(argument.toString(), path, InputFiles.ruleText(path));
+          addFile(argument.toString(), path, arguments.size() > 1);
         }
       } catch (BadInputException e) {
         problems.addAll(e.problems());
       }
     }
-    if (!problems.isEmpty()) {
-      throw new BadInputException(problems);
+    if (!problems.isEmpty() || entries.isEmpty()) {
+      throw new BadInputException(problems.isEmpty() ? notes : problems);
     }
     return entries;
   }
 
   List<String> notes() {
     return notes;
+  }
+
+  /** A shell pattern such as {@code *.yml} also matches the files that are kept with rules. */
+  private void addFile(String name, Path path, boolean isOneOfMany) throws BadInputException {
+    String text = InputFiles.ruleText(path);
+    if (isOneOfMany && COMPANIONS.contains(FileKind.of(text))) {
+      notes.add(name + ": skipped; not a rule file");
+    } else {
+      add(name, path, text);
+    }
   }
 
   private void addDirectory(Path directory) throws BadInputException {
@@ -72,7 +83,7 @@ final class RuleLoader {
       int listed = Math.min(others.size(), MAX_LISTED);
       notes.add(
           directory
-              + ": skipped files without rules: "
+              + ": skipped, not rule files: "
               + String.join(", ", others.subList(0, listed))
               + (listed < others.size() ? " and " + (others.size() - listed) + " more" : ""));
     }

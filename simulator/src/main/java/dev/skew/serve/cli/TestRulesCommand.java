@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.RuleFile;
@@ -32,7 +33,7 @@ final class TestRulesCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test files or built-in names.")
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test files, directories or built-in names.")
   private List<Path> files = List.of();
 
   @Option(
@@ -51,8 +52,8 @@ final class TestRulesCommand implements Callable<Integer> {
   public Integer call() throws BadInputException, IOException {
     int checks = 0;
     int failures = 0;
-    for (Path file : files) {
-      RuleTestReport report = run(InputFiles.locate(file, BuiltIns.Kind.RULE_TESTS));
+    for (Path file : testFiles()) {
+      RuleTestReport report = run(file);
       report.failures().forEach(console.out()::println);
       checks += report.checks();
       failures += report.failures().size();
@@ -62,18 +63,40 @@ final class TestRulesCommand implements Callable<Integer> {
     return failures == 0 ? ExitCode.MET : ExitCode.FAILED;
   }
 
+  private List<Path> testFiles() throws BadInputException {
+    List<Path> found = new ArrayList<>();
+    for (Path argument : files) {
+      Path path = InputFiles.locate(argument, BuiltIns.Kind.RULE_TESTS);
+      found.addAll(Files.isDirectory(path) ? testFilesIn(path) : List.of(path));
+    }
+    return found;
+  }
+
+  private static List<Path> testFilesIn(Path directory) throws BadInputException {
+    List<Path> found = new ArrayList<>();
+    for (Path file : RuleDirectory.files(directory)) {
+      if (FileKind.of(InputFiles.ruleText(file)) == FileKind.RULE_TESTS) {
+        found.add(file);
+      }
+    }
+    if (found.isEmpty()) {
+      throw new BadInputException(directory + ": no test files; expected files with rule_files");
+    }
+    return found;
+  }
+
   private RuleTestReport run(Path file) throws BadInputException, IOException {
     try {
       RuleTestFile tests = RuleTestFile.read(file.toString(), InputFiles.ruleText(file), mode);
-      List<RuleGroup> groups = new ArrayList<>();
+      List<Path> paths = new ArrayList<>();
       for (String pattern : tests.ruleFiles()) {
-        for (Path rules : matching(file, pattern)) {
-          RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
-          groups.addAll(
-              RuleFile.read(rules.toString(), InputFiles.ruleText(rules), dialect).groups());
-        }
+        paths.addAll(matching(file, pattern));
       }
-      return tests.run(groups);
+      RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
+      RuleFiles rules =
+          paths.isEmpty() ? RuleFiles.NONE : RuleFiles.read(paths, Model.DEFAULT, dialect);
+      rules.printNotes(console);
+      return tests.run(rules.groups(), rules.merged().skipped());
     } catch (BadFileException e) {
       throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
     }

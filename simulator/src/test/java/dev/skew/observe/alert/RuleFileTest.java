@@ -71,11 +71,11 @@ class RuleFileTest {
                     expr: up == 1 for 30s
                     for: 5 minutes
                     labels:
-                      1st: x
+                      "": x
                       __name__: y
                     annotations:
                       summary: "at {{ $lables.job }}"
-                  - record: a-b
+                  - record: a{b}
                     expr: up
                     for: 1m
                   - expr: up
@@ -91,14 +91,14 @@ class RuleFileTest {
                 + " identifier \"for\"",
             "rules.yml:7:10: groups[0].rules[0].for: must be a duration such as 30s or 1h30m, got"
                 + " 5 minutes",
-            "rules.yml:9:7: groups[0].rules[0].labels.1st: invalid label name; use"
+            "rules.yml:9:7: groups[0].rules[0].labels.: invalid label name; use"
                 + " letters, digits and _, with no leading digit",
             "rules.yml:10:7: groups[0].rules[0].labels.__name__: must not be set;"
                 + " use record to name the metric",
             "rules.yml:12:23: groups[0].rules[0].annotations.summary: invalid"
                 + " template: undefined variable \"$lables\"",
             "rules.yml:13:13: groups[0].rules[1].record: must be a metric name: letters, digits, _"
-                + " and :, such as job:errors:rate5m; got a-b",
+                + " and :, such as job:errors:rate5m; got a{b}",
             "rules.yml:15:10: groups[0].rules[1].for: is valid only in alerting"
                 + " rules, not in recording rules",
             "rules.yml:16:5: groups[0].rules[2]: one of record or alert is required",
@@ -165,8 +165,6 @@ class RuleFileTest {
         .containsExactly("rules.yml:1:1: name: unknown key; expected one of groups");
     assertThat(problems("groups: 5\n"))
         .containsExactly("rules.yml:1:9: groups: must be a list, got 5");
-    assertThatThrownBy(() -> read(""))
-        .hasMessageContaining("empty document; a rule file requires at least groups");
   }
 
   private static RuleFile read(String text) throws BadFileException {

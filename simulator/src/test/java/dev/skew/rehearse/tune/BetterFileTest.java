@@ -50,7 +50,9 @@ class BetterFileTest {
               rules:
               # Somebody found out why.
               - alert: Busy
-                expr: 'load{job="api"} > 2'
+                expr: |
+                  load{job="api"}
+                    > 2
                 for: 30s # or two
               - alert: Late
                 expr: lag > 5 # seconds
