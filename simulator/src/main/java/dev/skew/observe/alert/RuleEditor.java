@@ -1,5 +1,6 @@
 package dev.skew.observe.alert;
 
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.alert.ExpressionEdits.Difference;
 import dev.skew.kernel.text.BadFileException;
@@ -114,12 +115,12 @@ public final class RuleEditor {
     List<RuleGroup> all = Stream.concat(groups().stream(), Stream.of(group)).toList();
     Map<String, Object> added =
         PlainRules.group(PlainRules.withUniqueNames(all).get(all.size() - 1));
-    List<Map<String, Object>> before = groups().stream().map(PlainRules::group).toList();
+    List<String> before = groups().stream().map(each -> content(PlainRules.group(each))).toList();
     Predicate<RuleFile> isOnlyChange =
         read -> {
-          List<Map<String, Object>> after = new ArrayList<>();
-          read.groups().forEach(each -> after.add(PlainRules.group(each)));
-          return after.remove(added) && after.equals(before);
+          List<String> after = new ArrayList<>();
+          read.groups().forEach(each -> after.add(content(PlainRules.group(each))));
+          return after.remove(content(added)) && after.equals(before);
         };
     List<RuleDocument> documents = documents();
     for (int i = documents.size() - 1; i >= 0; i--) {
@@ -134,6 +135,11 @@ public final class RuleEditor {
       }
     }
     return false;
+  }
+
+  /** Ignores the line break that a block scalar gains when it no longer ends the file. */
+  private static String content(Map<String, Object> group) {
+    return YamlText.json(group).replace("\\n\"", "\"");
   }
 
   private boolean accept(String edited, Predicate<RuleFile> isRight) {

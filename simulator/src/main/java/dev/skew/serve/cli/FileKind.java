@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.observe.pager.Routing;
 import java.util.Collections;
 import java.util.List;
 import dev.skew.kernel.text.Nearest;
@@ -65,7 +66,7 @@ enum FileKind {
     if (!Collections.disjoint(keys, SCENARIO_KEYS)) {
       return SCENARIO;
     }
-    if (keys.contains("receivers") /*ROUTING*/) {
+    if (keys.contains("receivers") || Routing.isConfiguration(text)) {
       return ROUTING;
     }
     // Other tools also use jobs and labels, so most keys must match, allowing for typos.
