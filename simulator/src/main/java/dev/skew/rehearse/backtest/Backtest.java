@@ -35,7 +35,8 @@ public final class Backtest {
     this.storedRecordings = storedRecordings;
   }
 
-  public static Backtest run(History history, List<RuleGroup> groups, RuleReplay.Alternatives alternatives) {
+  public static Backtest run(
+      History history, List<RuleGroup> groups, RuleReplay.Alternatives alternatives) {
     return run(history, groups, alternatives, rule -> {});
   }
 
@@ -47,7 +48,10 @@ public final class Backtest {
    * @throws HistoryException if a limit is exceeded
    */
   public static Backtest run(
-      History history, List<RuleGroup> groups, RuleReplay.Alternatives alternatives, Consumer<Rule.Alerting> onEvaluated) {
+      History history,
+      List<RuleGroup> groups,
+      RuleReplay.Alternatives alternatives,
+      Consumer<Rule.Alerting> onEvaluated) {
     ReadPlan plan = new ReadPlan(groups, history.range(), history.settings());
     DataCoverage coverage = new DataCoverage(history, plan);
     List<Rule> evaluated = new ArrayList<>();
@@ -78,8 +82,14 @@ public final class Backtest {
       RuleLog log = replay.log(each);
       byRule.put(
           each,
-          new RuleResult(result.group(), each, log.firings(), log.pending(),
-              result.tested().minus(log.failed()), result.evidence().minus(log.failed()), result.reasons()));
+          new RuleResult(
+              result.group(),
+              each,
+              log.firings(),
+              log.pending(),
+              result.tested().minus(log.failed()),
+              result.evidence().minus(log.failed()),
+              result.reasons()));
     }
   }
 
@@ -106,7 +116,8 @@ public final class Backtest {
   public DoubleSummaryStatistics range(Rule.Alerting rule, Expr expression) {
     return replay
         .query(rule, expression, of(rule).orElseThrow().evidence().shift(1, 0))
-        .flatMapToDouble(samples -> IntStream.range(0, samples.size()).mapToDouble(samples::valueAt))
+        .flatMapToDouble(
+            samples -> IntStream.range(0, samples.size()).mapToDouble(samples::valueAt))
         .filter(value -> !Double.isNaN(value))
         .summaryStatistics();
   }
@@ -119,7 +130,16 @@ public final class Backtest {
             .flatMap(result -> replay.log(result.rule()).sent())
             .filter(each -> each.atMillis() <= range.toMillis())
             .sorted(Comparator.comparingLong(AlertTransition::atMillis))
-            .map(each -> new AlertTransition(each.atMillis(), withExternalLabels(each.labels()), each.from(), each.to(), each.activeAtMillis(), each.value(), each.annotations()))
+            .map(
+                each ->
+                    new AlertTransition(
+                        each.atMillis(),
+                        withExternalLabels(each.labels()),
+                        each.from(),
+                        each.to(),
+                        each.activeAtMillis(),
+                        each.value(),
+                        each.annotations()))
             .toList();
     return Pager.pages(routing, List.of(), sent, range.toMillis()).stream()
         .filter(page -> page.atMillis() >= range.fromMillis())

@@ -69,10 +69,15 @@ final class DataCoverage {
       return shifted(selector.shift(), 0, range, read -> ofSelector(selector, read));
     }
     if (expression instanceof Expr.MatrixSelector matrix) {
-      return shifted(matrix.vector().shift(), matrix.rangeMillis(), range, read -> ofSelector(matrix.vector(), read));
+      return shifted(
+          matrix.vector().shift(),
+          matrix.rangeMillis(),
+          range,
+          read -> ofSelector(matrix.vector(), read));
     }
     if (expression instanceof Expr.Subquery subquery) {
-      return shifted(subquery.shift(), subquery.rangeMillis(), range, read -> of(subquery.inner(), read));
+      return shifted(
+          subquery.shift(), subquery.rangeMillis(), range, read -> of(subquery.inner(), read));
     }
     BinaryOperator operator = expression instanceof Expr.Binary binary ? binary.operator() : null;
     if (operator == BinaryOperator.UNLESS) {
@@ -100,22 +105,28 @@ final class DataCoverage {
         || expression.children().stream().anyMatch(DataCoverage::hasSelector);
   }
 
-  private Inputs shifted(Expr.Shift shift, long windowMillis, TimeRange range, Function<TimeRange, Inputs> reader) {
+  private Inputs shifted(
+      Expr.Shift shift, long windowMillis, TimeRange range, Function<TimeRange, Inputs> reader) {
     Inputs inputs = reader.apply(ReadPlan.window(range, shift, windowMillis + 1));
     if (shift.at() instanceof Expr.Shift.Instant && !inputs.times.isEmpty()) {
       return inputs.during(always);
     }
-    return inputs.during(inputs.times.shift(shift.offsetMillis(), shift.offsetMillis() + windowMillis));
+    return inputs.during(
+        inputs.times.shift(shift.offsetMillis(), shift.offsetMillis() + windowMillis));
   }
 
   private Inputs ofSelector(Expr.VectorSelector selector, TimeRange range) {
     List<LabelMatcher> matchers = selector.allMatchers();
-    Inputs inputs = NONE.during(visibility(history.series().select(matchers, Long.MIN_VALUE, range.toMillis())));
+    Inputs inputs =
+        NONE.during(
+            visibility(history.series().select(matchers, Long.MIN_VALUE, range.toMillis())));
     for (Rule rule : rules) {
       if (RuleOutputs.feeds(rule, matchers) && !usesStoredOutput(rule)) {
         Inputs source = of(rule);
         List<String> missing =
-            source.missing.stream().map(each -> each.endsWith(")") ? each : each + " (read by " + rule.name() + ")").toList();
+            source.missing.stream()
+                .map(each -> each.endsWith(")") ? each : each + " (read by " + rule.name() + ")")
+                .toList();
         inputs =
             inputs
                 .combine(new Inputs(source.times, missing, source.sources), false)
@@ -134,7 +145,8 @@ final class DataCoverage {
       return false;
     }
     TimeRanges stored = visibility(RuleOutputs.stored(rule, history)).intersect(history.range());
-    return (double) of(rule).times.intersect(history.range()).millis() < MIN_INPUT_RATIO * (double) stored.millis();
+    return (double) of(rule).times.intersect(history.range()).millis()
+        < MIN_INPUT_RATIO * (double) stored.millis();
   }
 
   private TimeRanges visibility(List<Series> series) {
@@ -142,7 +154,10 @@ final class DataCoverage {
     List<TimeRange> all = new ArrayList<>();
     for (Series each : series) {
       all.addAll(
-          bySeries.computeIfAbsent(each.labels(), key -> Sampling.visibility(Sampling.readAll(each), lookback)).list());
+          bySeries
+              .computeIfAbsent(
+                  each.labels(), key -> Sampling.visibility(Sampling.readAll(each), lookback))
+              .list());
     }
     return new TimeRanges(all);
   }

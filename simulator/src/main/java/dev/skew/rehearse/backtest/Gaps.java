@@ -21,7 +21,8 @@ public record Gaps(TimeRanges certain, TimeRanges ambiguous) {
    *
    * @param hasUp whether the presence includes {@code up}, which a running server always writes
    */
-  public static Gaps of(TimeRanges presence, long scrapeIntervalMillis, TimeRange range, boolean hasUp) {
+  public static Gaps of(
+      TimeRanges presence, long scrapeIntervalMillis, TimeRange range, boolean hasUp) {
     TimeRanges all = TimeRanges.of(new TimeRange(BEGINNING_MILLIS, range.toMillis()));
     TimeRanges recorded = presence.shift(0, scrapeIntervalMillis - 1);
     TimeRanges certain = all.minus(hasUp ? recorded : recorded.coalesce(Long.MAX_VALUE));

@@ -31,7 +31,11 @@ public record History(
 
   /** History from a dump, whose staleness markers and gaps are inferred from its timestamps. */
   public static History ofDump(
-      String source, TimeSeriesStore store, TimeRange range, EvaluationSettings settings, MemoryLimit memory) {
+      String source,
+      TimeSeriesStore store,
+      TimeRange range,
+      EvaluationSettings settings,
+      MemoryLimit memory) {
     List<Series> all = store.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
     long interval = Sampling.shortestInterval(all).orElse(settings.intervalMillis());
     Gaps gaps =
@@ -53,6 +57,7 @@ public record History(
   }
 
   public History excluding(TimeRanges incidents) {
-    return new History(source, series, range, settings, gaps, incomplete, incidents, warnings, memory);
+    return new History(
+        source, series, range, settings, gaps, incomplete, incidents, warnings, memory);
   }
 }

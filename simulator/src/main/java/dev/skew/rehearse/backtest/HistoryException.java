@@ -1,7 +1,5 @@
 package dev.skew.rehearse.backtest;
 
-
-
 /** History cannot be loaded or evaluated. The message gives the cause and the remedy. */
 public class HistoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -44,7 +44,12 @@ final class HistoryReplay implements TransitionSink {
     wanted.addAll(rules);
     for (RuleGroup each : all) {
       RuleGroup group =
-          new RuleGroup(each.file(), each.name(), each.intervalMillis(), each.queryOffsetMillis(), each.limit(),
+          new RuleGroup(
+              each.file(),
+              each.name(),
+              each.intervalMillis(),
+              each.queryOffsetMillis(),
+              each.limit(),
               each.rules().stream().filter(wanted::contains).toList());
       groups.add(group);
       phases.put(group, serverPhase(each, history));
@@ -64,8 +69,12 @@ final class HistoryReplay implements TransitionSink {
     return group.rules().stream()
         .flatMap(rule -> RuleOutputs.stored(rule, history).stream())
         .map(Sampling::readAll)
-        .flatMap(samples -> IntStream.iterate(samples.size() - 1, i -> i >= 0, i -> i - 1)
-            .filter(i -> !Samples.isStale(samples.valueAt(i))).limit(1).mapToObj(samples::millisAt))
+        .flatMap(
+            samples ->
+                IntStream.iterate(samples.size() - 1, i -> i >= 0, i -> i - 1)
+                    .filter(i -> !Samples.isStale(samples.valueAt(i)))
+                    .limit(1)
+                    .mapToObj(samples::millisAt))
         .max(Comparator.naturalOrder())
         .map(at -> Math.floorMod(at + group.queryOffsetMillis(), group.intervalMillis()))
         .orElse(0L);
@@ -78,7 +87,8 @@ final class HistoryReplay implements TransitionSink {
     orderedLogs.add(log);
   }
 
-  void run(TimeRange range, RuleReplay.Alternatives candidates, Consumer<Rule.Alerting> onEvaluated) {
+  void run(
+      TimeRange range, RuleReplay.Alternatives candidates, Consumer<Rule.Alerting> onEvaluated) {
     RuleReplay.Alternatives registered =
         rule -> {
           onEvaluated.accept(rule);
@@ -90,10 +100,18 @@ final class HistoryReplay implements TransitionSink {
         };
     for (TimeRange period : TimeRanges.of(range).minus(history.gaps()).list()) {
       long end = period.toMillis();
-      RuleReplay.run(groups, registered, setup, period.fromMillis(), end < range.toMillis() ? end - 1 : end, this);
+      RuleReplay.run(
+          groups,
+          registered,
+          setup,
+          period.fromMillis(),
+          end < range.toMillis() ? end - 1 : end,
+          this);
       orderedLogs.forEach(log -> log.stop(end));
       // The next period starts with new rule state, which would never end these series.
-      written.select(List.of(), period.fromMillis(), end).forEach(each -> written.offer(each.labels(), end + 1, Samples.STALE));
+      written
+          .select(List.of(), period.fromMillis(), end)
+          .forEach(each -> written.offer(each.labels(), end + 1, Samples.STALE));
     }
   }
 
@@ -136,12 +154,16 @@ final class HistoryReplay implements TransitionSink {
     long offset = group.queryOffsetMillis();
     List<TimeRange> pages = new ArrayList<>();
     for (TimeRange range : times.list()) {
-      long first = range.fromMillis() + Math.floorMod(setup.phases().phaseMillis(group) - range.fromMillis(), step);
+      long first =
+          range.fromMillis()
+              + Math.floorMod(setup.phases().phaseMillis(group) - range.fromMillis(), step);
       for (long from = first; from < range.toMillis(); from += page) {
-        pages.add(new TimeRange(from - offset, Math.min(from + page, range.toMillis()) - 1 - offset));
+        pages.add(
+            new TimeRange(from - offset, Math.min(from + page, range.toMillis()) - 1 - offset));
       }
     }
-    return pages.stream().flatMap(each -> query(expression, each.fromMillis(), each.toMillis(), step));
+    return pages.stream()
+        .flatMap(each -> query(expression, each.fromMillis(), each.toMillis(), step));
   }
 
   private Stream<Samples> query(Expr expression, long from, long to, long step) {
@@ -152,7 +174,8 @@ final class HistoryReplay implements TransitionSink {
       long middle = from + (to - from) / step / 2 * step;
       return to - from < step
           ? Stream.empty()
-          : Stream.concat(query(expression, from, middle, step), query(expression, middle + step, to, step));
+          : Stream.concat(
+              query(expression, from, middle, step), query(expression, middle + step, to, step));
     }
   }
 }

@@ -1,7 +1,5 @@
 package dev.skew.rehearse.backtest;
 
-
-
 /** Bounds the estimated heap of samples and results. */
 public record MemoryLimit(long limitBytes, long usedBytes) {
   /** Half of the heap. The other half is for queries. */

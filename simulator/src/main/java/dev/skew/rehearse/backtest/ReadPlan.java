@@ -33,10 +33,15 @@ public final class ReadPlan {
    *
    * @param needsStaleness whether an instant selector reads them; range selectors ignore markers
    */
-  public record Read(String selector, List<LabelMatcher> matchers, TimeRange range, boolean needsStaleness) {
+  public record Read(
+      String selector, List<LabelMatcher> matchers, TimeRange range, boolean needsStaleness) {
     private Read merge(Read other) {
       long from = Math.min(range.fromMillis(), other.range.fromMillis());
-      return new Read(selector, matchers, new TimeRange(from, range.toMillis()), needsStaleness || other.needsStaleness);
+      return new Read(
+          selector,
+          matchers,
+          new TimeRange(from, range.toMillis()),
+          needsStaleness || other.needsStaleness);
     }
   }
 
@@ -68,7 +73,10 @@ public final class ReadPlan {
           String.format(
               Locale.ROOT,
               "%s: group %s needs %,d evaluations, and the limit is %,d; use a shorter range",
-              group.file(), group.name(), evaluations, MAX_EVALUATIONS));
+              group.file(),
+              group.name(),
+              evaluations,
+              MAX_EVALUATIONS));
     }
   }
 
@@ -76,13 +84,19 @@ public final class ReadPlan {
   private void addStoredAlerts(List<Rule> alerts) {
     if (!alerts.isEmpty()) {
       String names =
-          alerts.stream().map(Rule::name).distinct().map(com.google.re2j.Pattern::quote).collect(Collectors.joining("|"));
+          alerts.stream()
+              .map(Rule::name)
+              .distinct()
+              .map(com.google.re2j.Pattern::quote)
+              .collect(Collectors.joining("|"));
       List<LabelMatcher> matchers =
           List.of(
               LabelMatcher.equal(Labels.NAME, "ALERTS"),
               LabelMatcher.equal("alertstate", "firing"),
               LabelMatcher.of(LabelMatcher.Kind.MATCH, AlertTransition.ALERT_NAME, names));
-      reads.add(new Read("ALERTS{%s,%s}".formatted(matchers.get(1), matchers.get(2)), matchers, range, false));
+      reads.add(
+          new Read(
+              "ALERTS{%s,%s}".formatted(matchers.get(1), matchers.get(2)), matchers, range, false));
     }
   }
 
@@ -96,7 +110,8 @@ public final class ReadPlan {
     if (start < starts.getOrDefault(rule, Long.MAX_VALUE) && path.add(rule)) {
       starts.put(rule, start);
       startMillis = Math.min(startMillis, start);
-      addExpression(rule.expression(), new TimeRange(start - group.queryOffsetMillis(), range.toMillis()));
+      addExpression(
+          rule.expression(), new TimeRange(start - group.queryOffsetMillis(), range.toMillis()));
       path.remove(rule);
     }
   }
@@ -115,14 +130,23 @@ public final class ReadPlan {
 
   static TimeRange window(TimeRange times, Expr.Shift shift, long windowMillis) {
     TimeRange at =
-        shift.at() instanceof Expr.Shift.Instant fixed ? new TimeRange(fixed.millis(), fixed.millis()) : times;
-    return new TimeRange(at.fromMillis() - shift.offsetMillis() - windowMillis, at.toMillis() - shift.offsetMillis());
+        shift.at() instanceof Expr.Shift.Instant fixed
+            ? new TimeRange(fixed.millis(), fixed.millis())
+            : times;
+    return new TimeRange(
+        at.fromMillis() - shift.offsetMillis() - windowMillis,
+        at.toMillis() - shift.offsetMillis());
   }
 
   private void addRead(Expr.VectorSelector selector, TimeRange times, boolean needsStaleness) {
     List<LabelMatcher> matchers = selector.allMatchers();
-    String text = PromqlEngine.format(new Expr.VectorSelector(selector.metric(), selector.matchers(), new Expr.Shift(0, null), selector.span()));
-reads.add(new Read(text, matchers, new TimeRange(times.fromMillis(), range.toMillis()), needsStaleness));
+    String text =
+        PromqlEngine.format(
+            new Expr.VectorSelector(
+                selector.metric(), selector.matchers(), new Expr.Shift(0, null), selector.span()));
+    reads.add(
+        new Read(
+            text, matchers, new TimeRange(times.fromMillis(), range.toMillis()), needsStaleness));
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
         boolean isEvaluated = rule instanceof Rule.Alerting || settings.evaluatesRecordingRules();
@@ -136,12 +160,18 @@ reads.add(new Read(text, matchers, new TimeRange(times.fromMillis(), range.toMil
   /** The reads, earliest first. A selector is merged into one that matches all of its series. */
   public List<Read> reads() {
     Map<List<LabelMatcher>, Read> merged = new LinkedHashMap<>();
-    for (Read read : reads.stream().sorted(Comparator.comparingInt(each -> each.matchers.size())).toList()) {
+    for (Read read :
+        reads.stream().sorted(Comparator.comparingInt(each -> each.matchers.size())).toList()) {
       List<LabelMatcher> wider =
-          merged.keySet().stream().filter(read.matchers::containsAll).findFirst().orElse(read.matchers);
+          merged.keySet().stream()
+              .filter(read.matchers::containsAll)
+              .findFirst()
+              .orElse(read.matchers);
       merged.merge(wider, read, Read::merge);
     }
-    return merged.values().stream().sorted(Comparator.comparingLong(read -> read.range.fromMillis())).toList();
+    return merged.values().stream()
+        .sorted(Comparator.comparingLong(read -> read.range.fromMillis()))
+        .toList();
   }
 
   /** The range, extended by the warm-up. */
@@ -151,6 +181,9 @@ reads.add(new Read(text, matchers, new TimeRange(times.fromMillis(), range.toMil
 
   /** The alerting rules and the recording rules that they depend on. */
   List<Rule> rules() {
-    return groups.stream().flatMap(group -> group.rules().stream()).filter(starts::containsKey).toList();
+    return groups.stream()
+        .flatMap(group -> group.rules().stream())
+        .filter(starts::containsKey)
+        .toList();
   }
 }

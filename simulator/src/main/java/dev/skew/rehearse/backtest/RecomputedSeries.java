@@ -40,6 +40,7 @@ final class RecomputedSeries implements SeriesSource {
   private boolean isReplaced(Labels labels) {
     List<List<LabelMatcher>> outputs = replaced.get(labels.metric());
     return outputs != null
-        && outputs.stream().anyMatch(output -> output.stream().allMatch(each -> each.matches(labels)));
+        && outputs.stream()
+            .anyMatch(output -> output.stream().allMatch(each -> each.matches(labels)));
   }
 }

@@ -24,7 +24,8 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     List<String> reasons = new ArrayList<>();
     inputs.missing().forEach(selector -> reasons.add("no data for " + selector));
     TimeRanges usable = inputs.times().minus(history.gaps()).minus(history.incomplete());
-    for (Rule each : Stream.concat(Stream.of(rule), inputs.sources().stream()).distinct().toList()) {
+    for (Rule each :
+        Stream.concat(Stream.of(rule), inputs.sources().stream()).distinct().toList()) {
       RuleLog source = replay.log(each);
       if (!source.failed().isEmpty()) {
         reasons.add("evaluation of " + each.name() + " failed: " + source.firstError());
@@ -46,29 +47,47 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
       reasons.add("complete data for " + (int) (100 * ratio) + " % of the range");
     }
     return new RuleResult(
-        replay.group(rule), rule, firings, log.pending(), tested, tested.minus(history.excluded()), List.copyOf(reasons));
+        replay.group(rule),
+        rule,
+        firings,
+        log.pending(),
+        tested,
+        tested.minus(history.excluded()),
+        List.copyOf(reasons));
   }
 
   /** Why the rule could not have fired, whatever the values of its series. */
-  private Optional<String> obstacle(Rule.Alerting rule, DataCoverage.Inputs inputs, TimeRanges usable) {
+  private Optional<String> obstacle(
+      Rule.Alerting rule, DataCoverage.Inputs inputs, TimeRanges usable) {
     long interval = replay.group(rule).intervalMillis();
     if (usable.shift(rule.forMillis(), 0).intersect(history.range()).isEmpty()) {
-      return Optional.of("no continuous data for as long as 'for: " + Durations.format(rule.forMillis()) + "'");
+      return Optional.of(
+          "no continuous data for as long as 'for: " + Durations.format(rule.forMillis()) + "'");
     }
-    TimeRanges times = usable.intersect(new TimeRange(history.range().fromMillis() - interval, history.range().toMillis()));
-    return emptyOperand(rule.expression(), inputs, operand -> replay.query(rule, operand, times).allMatch(Samples::isEmpty))
-        .map(operand -> PromqlEngine.format(operand) + " never returns a value; check its labels and range windows");
+    TimeRanges times =
+        usable.intersect(
+            new TimeRange(history.range().fromMillis() - interval, history.range().toMillis()));
+    return emptyOperand(
+            rule.expression(),
+            inputs,
+            operand -> replay.query(rule, operand, times).allMatch(Samples::isEmpty))
+        .map(
+            operand ->
+                PromqlEngine.format(operand)
+                    + " never returns a value; check its labels and range windows");
   }
 
   /** Finds a required operand that is always empty although it has no condition. */
-  private static Optional<Expr> emptyOperand(Expr expression, DataCoverage.Inputs inputs, Predicate<Expr> isEmpty) {
+  private static Optional<Expr> emptyOperand(
+      Expr expression, DataCoverage.Inputs inputs, Predicate<Expr> isEmpty) {
     if (PromqlEngine.typeOf(expression) != ValueType.VECTOR || DataCoverage.isAbsent(expression)) {
       return Optional.empty();
     }
     if (!filters(expression) && !readsFilteredOutput(expression, inputs.sources())) {
       return Optional.of(expression).filter(isEmpty);
     }
-    List<Optional<Expr>> operands = expression.children().stream().map(each -> emptyOperand(each, inputs, isEmpty)).toList();
+    List<Optional<Expr>> operands =
+        expression.children().stream().map(each -> emptyOperand(each, inputs, isEmpty)).toList();
     Optional<Expr> first = operands.stream().flatMap(Optional::stream).findFirst();
     if (!(expression instanceof Expr.Binary binary)) {
       return first;
@@ -81,8 +100,16 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     }
     if (first.isEmpty() && binary.operator().isComparison() && !binary.isBool()) {
       // With the bool modifier, a comparison is empty only if its operands do not match.
-      Expr matched = new Expr.Binary(binary.operator(), binary.left(), binary.right(), true, binary.matching(), binary.span());
-      boolean isUnconditional = !filters(matched) && !readsFilteredOutput(matched, inputs.sources());
+      Expr matched =
+          new Expr.Binary(
+              binary.operator(),
+              binary.left(),
+              binary.right(),
+              true,
+              binary.matching(),
+              binary.span());
+      boolean isUnconditional =
+          !filters(matched) && !readsFilteredOutput(matched, inputs.sources());
       return Optional.of(expression).filter(each -> isUnconditional && isEmpty.test(matched));
     }
     return first;
@@ -91,7 +118,8 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
   private static boolean filters(Expr expression) {
     return DataCoverage.isAbsent(expression)
         || (expression instanceof Expr.Binary binary
-            && (binary.operator().isSet() || (binary.operator().isComparison() && !binary.isBool())))
+            && (binary.operator().isSet()
+                || (binary.operator().isComparison() && !binary.isBool())))
         || expression.children().stream().anyMatch(RuleAssessor::filters);
   }
 

@@ -42,7 +42,8 @@ final class RuleLog {
     if (transition.to() != AlertState.INACTIVE) {
       active.put(transition.labels(), transition);
     }
-    if (!isAlternative && (transition.to() == AlertState.FIRING || transition.from() == AlertState.FIRING)) {
+    if (!isAlternative
+        && (transition.to() == AlertState.FIRING || transition.from() == AlertState.FIRING)) {
       AlertTransition expiry = expiring.remove(transition.labels());
       if (expiry != null && expiry.atMillis() < transition.atMillis()) {
         sent.add(expiry);
@@ -60,7 +61,9 @@ final class RuleLog {
       firstError = error;
     }
     boolean continues = last >= 0 && failed.get(last).toMillis() == atMillis;
-    failed.add(new TimeRange(continues ? failed.remove(last).fromMillis() : atMillis, atMillis + intervalMillis));
+    failed.add(
+        new TimeRange(
+            continues ? failed.remove(last).fromMillis() : atMillis, atMillis + intervalMillis));
   }
 
   /** Ends all alerts, at a gap or at the end of the range. */
@@ -73,7 +76,14 @@ final class RuleLog {
       if (each.to() == AlertState.FIRING) {
         expiring.put(
             each.labels(),
-            new AlertTransition(expiresAt, each.labels(), AlertState.FIRING, AlertState.INACTIVE, each.activeAtMillis(), each.value(), each.annotations()));
+            new AlertTransition(
+                expiresAt,
+                each.labels(),
+                AlertState.FIRING,
+                AlertState.INACTIVE,
+                each.activeAtMillis(),
+                each.value(),
+                each.annotations()));
       }
     }
     active.clear();
@@ -88,7 +98,14 @@ final class RuleLog {
     if (start.to() == AlertState.FIRING) {
       Map<String, String> annotations = isAlternative ? Map.of() : start.annotations();
       firings.add(
-          new Firing(start.labels(), range, start.atMillis() < from, end, start.value(), annotations, isExcluded(start, range)));
+          new Firing(
+              start.labels(),
+              range,
+              start.atMillis() < from,
+              end,
+              start.value(),
+              annotations,
+              isExcluded(start, range)));
     } else if (!isAlternative) {
       pending.add(range);
     }
@@ -104,7 +121,9 @@ final class RuleLog {
 
   List<Firing> firings() {
     return firings.stream()
-        .sorted(Comparator.comparingLong((Firing each) -> each.range().fromMillis()).thenComparing(Firing::labels))
+        .sorted(
+            Comparator.comparingLong((Firing each) -> each.range().fromMillis())
+                .thenComparing(Firing::labels))
         .toList();
   }
 

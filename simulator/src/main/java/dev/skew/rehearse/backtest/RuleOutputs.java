@@ -25,13 +25,17 @@ final class RuleOutputs {
   }
 
   static List<String> metrics(Rule rule) {
-    return rule instanceof Rule.Recording ? List.of(rule.name()) : List.of("ALERTS", "ALERTS_FOR_STATE");
+    return rule instanceof Rule.Recording
+        ? List.of(rule.name())
+        : List.of("ALERTS", "ALERTS_FOR_STATE");
   }
 
   static List<Series> stored(Rule rule, History history) {
     List<LabelMatcher> matchers = matchers(rule);
     matchers.add(LabelMatcher.equal(Labels.NAME, metrics(rule).get(0)));
-    return history.series().select(matchers, history.range().fromMillis(), history.range().toMillis());
+    return history
+        .series()
+        .select(matchers, history.range().fromMillis(), history.range().toMillis());
   }
 
   /** Whether the selector may match output of the rule. */

@@ -52,7 +52,10 @@ public record RuleResult(
   public List<Firing> falsePositives() {
     return firings.stream()
         .filter(each -> !each.isExcluded())
-        .filter(each -> evidence.contains(each.range().fromMillis() + 1) || !evidence.intersect(each.range()).isEmpty())
+        .filter(
+            each ->
+                evidence.contains(each.range().fromMillis() + 1)
+                    || !evidence.intersect(each.range()).isEmpty())
         .toList();
   }
 

@@ -30,7 +30,9 @@ public final class Sampling {
   /** The median interval around a sample, which follows changes of the scrape interval. */
   public static OptionalLong intervalAt(Samples samples, int index) {
     return medianInterval(
-        samples, Math.max(0, index - NEIGHBORS), Math.min(samples.size() - 1, index + 1 + NEIGHBORS));
+        samples,
+        Math.max(0, index - NEIGHBORS),
+        Math.min(samples.size() - 1, index + 1 + NEIGHBORS));
   }
 
   private static OptionalLong medianInterval(Samples samples, int first, int last) {

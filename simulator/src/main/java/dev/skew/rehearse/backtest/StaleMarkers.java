@@ -44,7 +44,8 @@ public final class StaleMarkers implements SeriesSource {
     for (int i = 0; i < samples.size(); i++) {
       long interval = Sampling.intervalAt(samples, i).orElse(defaultIntervalMillis);
       long at = samples.millisAt(i);
-      double scrapes = i + 1 < samples.size() ? (double) (samples.millisAt(i + 1) - at) / interval : 2;
+      double scrapes =
+          i + 1 < samples.size() ? (double) (samples.millisAt(i + 1) - at) / interval : 2;
       if (scrapes > 1.5) {
         missed.add(at + interval);
       }

@@ -70,7 +70,8 @@ public record TimeRanges(List<TimeRange> list) {
   TimeRanges shift(long startMillis, long endMillis) {
     return new TimeRanges(
         list.stream()
-            .map(each -> new TimeRange(each.fromMillis() + startMillis, each.toMillis() + endMillis))
+            .map(
+                each -> new TimeRange(each.fromMillis() + startMillis, each.toMillis() + endMillis))
             .toList());
   }
 

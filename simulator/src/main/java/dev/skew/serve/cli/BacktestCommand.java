@@ -35,22 +35,37 @@ import picocli.CommandLine.Parameters;
 final class BacktestCommand implements Callable<Integer> {
   private final Console console;
 
-  @Parameters(paramLabel = "RULES", arity = "1..*", description = "Rule files, directories or built-in names.")
+  @Parameters(
+      paramLabel = "RULES",
+      arity = "1..*",
+      description = "Rule files, directories or built-in names.")
   private List<Path> rules = new ArrayList<>();
 
-  @Option(names = {"--routing", "--alertmanager"}, paramLabel = "FILE", description = "Alertmanager configuration. Also lists the notifications it would have sent.")
+  @Option(
+      names = {"--routing", "--alertmanager"},
+      paramLabel = "FILE",
+      description = "Alertmanager configuration. Also lists the notifications it would have sent.")
   private @Nullable Path routingFile;
 
-  @Option(names = "--profile", paramLabel = "FILE",
-      description = "Monitoring profile or built-in name that sets the PromQL mode and the evaluation"
-      + " interval (default: the server's settings).")
+  @Option(
+      names = "--profile",
+      paramLabel = "FILE",
+      description =
+          "Monitoring profile or built-in name that sets the PromQL mode and the evaluation"
+              + " interval (default: the server's settings).")
   private @Nullable Path profile;
 
-  @Option(names = "--interval", paramLabel = "DURATION",
-      description = "Evaluation interval of groups that set none (default: the profile's, the" + " server's, or 1m).")
+  @Option(
+      names = "--interval",
+      paramLabel = "DURATION",
+      description =
+          "Evaluation interval of groups that set none (default: the profile's, the"
+              + " server's, or 1m).")
   private @Nullable String interval;
 
-  @Option(names = "--all", description = "List every label set, interval and notification in text output.")
+  @Option(
+      names = "--all",
+      description = "List every label set, interval and notification in text output.")
   private boolean showsAll;
 
   @Mixin private HistoryOptions source = new HistoryOptions();
@@ -63,16 +78,24 @@ final class BacktestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException, IOException {
     if (!source.isGiven()) {
-      throw new BadInputException("no history to test on; add --prometheus URL or --openmetrics FILE");
+      throw new BadInputException(
+          "no history to test on; add --prometheus URL or --openmetrics FILE");
     }
-    Optional<Routing> routing = routingFile == null ? Optional.empty() : Optional.of(RuleFiles.routing(routingFile));
-    routing.ifPresent(each -> each.notes().forEach(note -> console.err().println("warning: " + note)));
+    Optional<Routing> routing =
+        routingFile == null ? Optional.empty() : Optional.of(RuleFiles.routing(routingFile));
+    routing.ifPresent(
+        each -> each.notes().forEach(note -> console.err().println("warning: " + note)));
     EvaluationSettings settings = settings();
-    RuleFiles files = RuleFiles.read(rules, Model.DEFAULT, new RuleFile.Dialect(settings.mode(), settings.intervalMillis()));
+    RuleFiles files =
+        RuleFiles.read(
+            rules, Model.DEFAULT, new RuleFile.Dialect(settings.mode(), settings.intervalMillis()));
     files.printNotes(console);
     List<RuleGroup> groups = files.groups();
-    if (groups.stream().flatMap(group -> group.rules().stream()).noneMatch(Rule.Alerting.class::isInstance)) {
-      throw new BadInputException(files.merged().name() + ": no alerting rules to evaluate; add at least one");
+    if (groups.stream()
+        .flatMap(group -> group.rules().stream())
+        .noneMatch(Rule.Alerting.class::isInstance)) {
+      throw new BadInputException(
+          files.merged().name() + ": no alerting rules to evaluate; add at least one");
     }
     Backtest backtest = evaluate(source.read(groups, settings, console), groups);
     Optional<BacktestDelivery> delivery = routing.map(each -> BacktestDelivery.of(backtest, each));
@@ -82,7 +105,9 @@ final class BacktestCommand implements Callable<Integer> {
     } else {
       new BacktestText(console, backtest, showsAll).write(files.merged().skipped(), delivery);
     }
-    return backtest.results().stream().allMatch(each -> each.tested().isEmpty()) ? ExitCode.FAILED : ExitCode.MET;
+    return backtest.results().stream().allMatch(each -> each.tested().isEmpty())
+        ? ExitCode.FAILED
+        : ExitCode.MET;
   }
 
   private EvaluationSettings settings() throws BadInputException {
@@ -91,13 +116,20 @@ final class BacktestCommand implements Callable<Integer> {
       return source.settings(null, intervalMillis, console);
     }
     RuleFile.Dialect dialect = ProfileOption.read(profile).dialect();
-    return source.settings(dialect.mode(), Objects.requireNonNullElse(intervalMillis, dialect.intervalMillis()), console);
+    return source.settings(
+        dialect.mode(),
+        Objects.requireNonNullElse(intervalMillis, dialect.intervalMillis()),
+        console);
   }
 
   private Backtest evaluate(History history, List<RuleGroup> groups) throws BadInputException {
     console.live("evaluating rules");
     try {
-      return Backtest.run(history, groups, rule -> List.of(), rule -> console.live(console.fit("evaluating rules: " + rule.name())));
+      return Backtest.run(
+          history,
+          groups,
+          rule -> List.of(),
+          rule -> console.live(console.fit("evaluating rules: " + rule.name())));
     } catch (HistoryException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }

@@ -36,13 +36,19 @@ record BacktestDelivery(List<Page> notifications, List<Blocked> undelivered) {
     for (Firing firing : firings) {
       long at = firing.range().fromMillis();
       for (; next < firings.size() && firings.get(next).range().fromMillis() <= at; next++) {
-        activeUntil.put(backtest.withExternalLabels(firings.get(next).labels()), firings.get(next).range().toMillis());
+        activeUntil.put(
+            backtest.withExternalLabels(firings.get(next).labels()),
+            firings.get(next).range().toMillis());
       }
       Labels labels = backtest.withExternalLabels(firing.labels());
-      if (notified.getOrDefault(labels, new TreeSet<>()).subSet(at, firing.range().toMillis() + 1).isEmpty()) {
+      if (notified
+          .getOrDefault(labels, new TreeSet<>())
+          .subSet(at, firing.range().toMillis() + 1)
+          .isEmpty()) {
         activeUntil.values().removeIf(until -> until <= at);
         for (Undelivered each : routing.undelivered(labels, at, activeUntil.keySet())) {
-          counts.merge(List.of(labels.get(AlertTransition.ALERT_NAME), each.message()), 1, Integer::sum);
+          counts.merge(
+              List.of(labels.get(AlertTransition.ALERT_NAME), each.message()), 1, Integer::sum);
         }
       }
     }

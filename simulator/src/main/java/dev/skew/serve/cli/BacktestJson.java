@@ -30,8 +30,16 @@ final class BacktestJson {
     this.json = json;
   }
 
-  static void write(Backtest backtest, List<SkippedRule> skipped, Optional<BacktestDelivery> delivery, PrintStream out) throws IOException {
-    try (JsonGenerator json = JSON.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).useDefaultPrettyPrinter()) {
+  static void write(
+      Backtest backtest,
+      List<SkippedRule> skipped,
+      Optional<BacktestDelivery> delivery,
+      PrintStream out)
+      throws IOException {
+    try (JsonGenerator json =
+        JSON.createGenerator(out)
+            .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+            .useDefaultPrettyPrinter()) {
       BacktestJson writer = new BacktestJson(json);
       json.writeStartObject();
       writer.history(backtest.history());
@@ -84,10 +92,13 @@ final class BacktestJson {
     json.writeStringField("at", Instant.ofEpochMilli(page.atMillis()).toString());
     json.writeStringField("receiver", page.receiver());
     json.writeStringField("status", page.isFiring() ? "firing" : "resolved");
-    objects("alerts", page.alerts(), alert -> {
-      json.writeObjectField("labels", alert.labels().toMap());
-      json.writeStringField("status", alert.isFiring() ? "firing" : "resolved");
-    });
+    objects(
+        "alerts",
+        page.alerts(),
+        alert -> {
+          json.writeObjectField("labels", alert.labels().toMap());
+          json.writeStringField("status", alert.isFiring() ? "firing" : "resolved");
+        });
   }
 
   private void range(TimeRange range) throws IOException {

@@ -44,15 +44,22 @@ record BacktestPlot(TimeRange range, int width) {
     long day = Duration.ofDays(1).toMillis();
     long shortest = range.millis() * 10 / width;
     long step =
-        Stream.of("1s", "5s", "15s", "30s", "1m", "2m", "5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h")
+        Stream.of(
+                "1s", "5s", "15s", "30s", "1m", "2m", "5m", "10m", "15m", "30m", "1h", "2h", "3h",
+                "6h", "12h")
             .map(Durations::parse)
             .filter(each -> each >= shortest)
             .findFirst()
             .orElse((shortest / day + 1) * day);
     StringBuilder axis = new StringBuilder();
-    for (long at = range.fromMillis() + Math.floorMod(-range.fromMillis(), step); at < range.toMillis(); at += step) {
+    for (long at = range.fromMillis() + Math.floorMod(-range.fromMillis(), step);
+        at < range.toMillis();
+        at += step) {
       String pattern = step < 60_000 ? "HH:mm:ss" : at % day == 0 ? "MM-dd" : "HH:mm";
-      String label = "|" + DateTimeFormatter.ofPattern(pattern, Locale.ROOT).format(Instant.ofEpochMilli(at).atZone(ZoneOffset.UTC));
+      String label =
+          "|"
+              + DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
+                  .format(Instant.ofEpochMilli(at).atZone(ZoneOffset.UTC));
       if (cell(at) >= axis.length() && cell(at) + label.length() <= width) {
         axis.append(" ".repeat(cell(at) - axis.length())).append(label);
       }

@@ -33,7 +33,8 @@ final class BacktestText {
   private static final int MAX_ITEMS = 10;
   private static final int MAX_NAME_COLUMNS = 44;
   private static final int STATUS_COLUMNS = 19;
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final Console console;
   private final Backtest backtest;
@@ -51,14 +52,29 @@ final class BacktestText {
 
   void write(List<SkippedRule> skipped, Optional<BacktestDelivery> delivery) {
     line("Backtest on " + history.source());
-    line("%s (UTC), PromQL %s, default interval %s"
-        .formatted(span(history.range()), history.settings().mode() == Mode.V2 ? "2" : "3", Durations.format(history.settings().intervalMillis())));
+    line(
+        "%s (UTC), PromQL %s, default interval %s"
+            .formatted(
+                span(history.range()),
+                history.settings().mode() == Mode.V2 ? "2" : "3",
+                Durations.format(history.settings().intervalMillis())));
     line("");
     plot();
-    results.stream().filter(each -> !each.firings().isEmpty() || !each.reasons().isEmpty()).forEach(this::details);
-    section("Gaps in the history", history.gaps().intersect(history.range()).list(), BacktestText::span);
-    section("Possibly incomplete data", history.incomplete().intersect(history.range()).list(), BacktestText::span);
-    section("Recording rules read from the history, which lacks their inputs", backtest.storedRecordings(), name -> name);
+    results.stream()
+        .filter(each -> !each.firings().isEmpty() || !each.reasons().isEmpty())
+        .forEach(this::details);
+    section(
+        "Gaps in the history",
+        history.gaps().intersect(history.range()).list(),
+        BacktestText::span);
+    section(
+        "Possibly incomplete data",
+        history.incomplete().intersect(history.range()).list(),
+        BacktestText::span);
+    section(
+        "Recording rules read from the history, which lacks their inputs",
+        backtest.storedRecordings(),
+        name -> name);
     delivery.ifPresent(this::notifications);
     List<String> counts = new ArrayList<>();
     for (RuleResult.Status status : RuleResult.Status.values()) {
@@ -68,8 +84,13 @@ final class BacktestText {
       }
     }
     line("");
-    line(Words.count(results.size(), "alerting rule") + ": " + String.join(", ", counts)
-        + (skipped.isEmpty() ? "" : "; " + Words.count(skipped.size(), "unsupported rule") + " skipped"));
+    line(
+        Words.count(results.size(), "alerting rule")
+            + ": "
+            + String.join(", ", counts)
+            + (skipped.isEmpty()
+                ? ""
+                : "; " + Words.count(skipped.size(), "unsupported rule") + " skipped"));
   }
 
   private void plot() {
@@ -80,7 +101,10 @@ final class BacktestText {
     line(column("", names) + plot.axis());
     for (RuleResult each : results) {
       String row = plot.row(each.firingTimes(), each.pending(), each.tested());
-      String painted = Pattern.compile("█+").matcher(row).replaceAll(run -> console.paint(Console.Paint.BAD, run.group()));
+      String painted =
+          Pattern.compile("█+")
+              .matcher(row)
+              .replaceAll(run -> console.paint(Console.Paint.BAD, run.group()));
       console.out().println(column(name(each), names) + painted + "  " + status(each));
     }
     if (!history.excluded().isEmpty()) {
@@ -91,7 +115,10 @@ final class BacktestText {
 
   private static String column(String text, int width) {
     int tail = Math.min(12, width / 2);
-    String cut = text.length() <= width ? text : text.substring(0, width - tail - 1) + "…" + text.substring(text.length() - tail);
+    String cut =
+        text.length() <= width
+            ? text
+            : text.substring(0, width - tail - 1) + "…" + text.substring(text.length() - tail);
     return printable(cut) + " ".repeat(width + 2 - cut.length());
   }
 
@@ -107,7 +134,9 @@ final class BacktestText {
     if (result.firings().isEmpty()) {
       return words(result.status());
     }
-    return result.tested().isEmpty() ? "fired, not tested" : "fired " + Words.count(result.firings().size(), "time");
+    return result.tested().isEmpty()
+        ? "fired, not tested"
+        : "fired " + Words.count(result.firings().size(), "time");
   }
 
   private static String words(RuleResult.Status status) {
@@ -116,15 +145,25 @@ final class BacktestText {
 
   private void details(RuleResult result) {
     int known = result.incidentFirings().size();
-    heading(name(result) + ": " + status(result)
-        + (known == 0 ? "" : " (" + known + " in known incidents)")
-        + (result.firings().isEmpty() ? "" : ", firing for " + duration(result.firingTimes().millis())));
+    heading(
+        name(result)
+            + ": "
+            + status(result)
+            + (known == 0 ? "" : " (" + known + " in known incidents)")
+            + (result.firings().isEmpty()
+                ? ""
+                : ", firing for " + duration(result.firingTimes().millis())));
     result.reasons().forEach(reason -> line("  " + reason));
-    Map<Labels, List<Firing>> byLabels = result.firings().stream().collect(Collectors.groupingBy(Firing::labels, TreeMap::new, Collectors.toList()));
-    list("  ", byLabels.entrySet(), alert -> {
-      line("  " + alert.getKey().without(List.of(AlertTransition.ALERT_NAME)));
-      list("    ", alert.getValue(), firing -> line("    " + describe(firing)));
-    });
+    Map<Labels, List<Firing>> byLabels =
+        result.firings().stream()
+            .collect(Collectors.groupingBy(Firing::labels, TreeMap::new, Collectors.toList()));
+    list(
+        "  ",
+        byLabels.entrySet(),
+        alert -> {
+          line("  " + alert.getKey().without(List.of(AlertTransition.ALERT_NAME)));
+          list("    ", alert.getValue(), firing -> line("    " + describe(firing)));
+        });
   }
 
   private static String describe(Firing firing) {
@@ -141,15 +180,26 @@ final class BacktestText {
     }
     delivery.notifications().stream()
         .collect(Collectors.groupingBy(Page::receiver, TreeMap::new, Collectors.toList()))
-        .forEach((receiver, pages) -> section(Words.count(pages.size(), "notification") + " to " + receiver, pages, BacktestText::notification));
-    section("Not delivered", delivery.undelivered(), each -> each.alert() + ", " + Words.count(each.count(), "time") + ": " + each.reason());
+        .forEach(
+            (receiver, pages) ->
+                section(
+                    Words.count(pages.size(), "notification") + " to " + receiver,
+                    pages,
+                    BacktestText::notification));
+    section(
+        "Not delivered",
+        delivery.undelivered(),
+        each -> each.alert() + ", " + Words.count(each.count(), "time") + ": " + each.reason());
   }
 
   private static String notification(Page page) {
     return time(page.atMillis())
         + (page.isFiring() ? "  firing    " : "  resolved  ")
-        + page.alerts().stream().filter(each -> each.isFiring() == page.isFiring())
-            .map(each -> each.labels().get(AlertTransition.ALERT_NAME)).distinct().collect(Collectors.joining(", "));
+        + page.alerts().stream()
+            .filter(each -> each.isFiring() == page.isFiring())
+            .map(each -> each.labels().get(AlertTransition.ALERT_NAME))
+            .distinct()
+            .collect(Collectors.joining(", "));
   }
 
   private <T> void section(String title, List<T> items, Function<T, String> text) {
@@ -167,7 +217,11 @@ final class BacktestText {
   }
 
   private static String span(TimeRange range) {
-    return time(range.fromMillis()) + " to " + time(range.toMillis()) + "  " + duration(range.millis());
+    return time(range.fromMillis())
+        + " to "
+        + time(range.toMillis())
+        + "  "
+        + duration(range.millis());
   }
 
   private static String time(long millis) {

@@ -21,40 +21,70 @@ final class HistoryConnection {
   private static final int DEFAULT_RETRIES = 3;
   private static final int MAX_RETRIES = 20;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "User for basic authentication (default: " + USER + ").")
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "User for basic authentication (default: " + USER + ").")
   private @Nullable String user;
 
-  @Option(names = "--password-file", paramLabel = "FILE", description = "File with the user's password (default: the value of " + PASSWORD + ").")
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "File with the user's password (default: the value of " + PASSWORD + ").")
   private @Nullable Path passwordFile;
 
-  @Option(names = "--bearer-token-file", paramLabel = "FILE", description = "File with a bearer token (default: the value of " + TOKEN + ").")
+  @Option(
+      names = "--bearer-token-file",
+      paramLabel = "FILE",
+      description = "File with a bearer token (default: the value of " + TOKEN + ").")
   private @Nullable Path tokenFile;
 
-  @Option(names = "--header", paramLabel = "NAME:VALUE", description = "Extra HTTP header, such as 'X-Scope-OrgID: team-a'. Repeatable.")
+  @Option(
+      names = "--header",
+      paramLabel = "NAME:VALUE",
+      description = "Extra HTTP header, such as 'X-Scope-OrgID: team-a'. Repeatable.")
   private List<String> headers = new ArrayList<>();
 
-  @Option(names = "--ca-file", paramLabel = "FILE", description = "PEM certificates to trust for HTTPS.")
+  @Option(
+      names = "--ca-file",
+      paramLabel = "FILE",
+      description = "PEM certificates to trust for HTTPS.")
   private @Nullable Path caFile;
 
-  @Option(names = "--timeout", paramLabel = "DURATION", description = "Time limit for each request (default: 1m).")
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      description = "Time limit for each request (default: 1m).")
   private @Nullable String timeout;
 
-  @Option(names = "--retries", paramLabel = "N", description = "Retries of a failed request (default: " + DEFAULT_RETRIES + ").")
+  @Option(
+      names = "--retries",
+      paramLabel = "N",
+      description = "Retries of a failed request (default: " + DEFAULT_RETRIES + ").")
   private int retries = DEFAULT_RETRIES;
 
   boolean isGiven() {
-    return user != null || passwordFile != null || tokenFile != null || caFile != null || timeout != null || !headers.isEmpty() || retries != DEFAULT_RETRIES;
+    return user != null
+        || passwordFile != null
+        || tokenFile != null
+        || caFile != null
+        || timeout != null
+        || !headers.isEmpty()
+        || retries != DEFAULT_RETRIES;
   }
 
-  PrometheusClient client(String url, Map<String, String> environment, Console console) throws BadInputException {
+  PrometheusClient client(String url, Map<String, String> environment, Console console)
+      throws BadInputException {
     if (retries < 0 || retries > MAX_RETRIES) {
-      throw new BadInputException("--retries must be between 0 and " + MAX_RETRIES + ", got " + retries);
+      throw new BadInputException(
+          "--retries must be between 0 and " + MAX_RETRIES + ", got " + retries);
     }
     Endpoint endpoint = new Endpoint(url);
     for (String header : headers) {
       String[] parts = header.split("[:=]", 2);
       if (parts.length < 2) {
-        throw new BadInputException("--header: expected NAME:VALUE, such as 'X-Scope-OrgID: team-a'");
+        throw new BadInputException(
+            "--header: expected NAME:VALUE, such as 'X-Scope-OrgID: team-a'");
       }
       endpoint.header(parts[0].strip(), parts[1].strip());
     }
@@ -69,14 +99,17 @@ final class HistoryConnection {
         retries,
         (millis, reason) -> {
           console.clearLive();
-          console.err().println(endpoint + ": " + reason + "; retrying in " + Durations.format(millis));
+          console
+              .err()
+              .println(endpoint + ": " + reason + "; retrying in " + Durations.format(millis));
           console.err().flush();
           TimeUnit.MILLISECONDS.sleep(millis);
         });
   }
 
   /** Options and the URL take precedence over the environment. */
-  private void authenticate(Endpoint endpoint, Map<String, String> environment) throws BadInputException {
+  private void authenticate(Endpoint endpoint, Map<String, String> environment)
+      throws BadInputException {
     if (tokenFile != null) {
       endpoint.bearerToken(secret("--bearer-token-file", tokenFile));
     }
@@ -86,7 +119,10 @@ final class HistoryConnection {
     }
     String token = environment.getOrDefault(TOKEN, "");
     String name = user != null ? user : environment.getOrDefault(USER, "");
-    String password = passwordFile != null ? secret("--password-file", passwordFile) : environment.getOrDefault(PASSWORD, "");
+    String password =
+        passwordFile != null
+            ? secret("--password-file", passwordFile)
+            : environment.getOrDefault(PASSWORD, "");
     if (!hasBasicOptions && !token.isEmpty()) {
       endpoint.bearerToken(token);
     } else if (name.contains(":")) {
@@ -96,7 +132,8 @@ final class HistoryConnection {
       endpoint.basicAuth(name, password);
     } else if (!name.isEmpty() || !password.isEmpty()) {
       throw new BadInputException(
-          "basic authentication needs both --user (or %s) and --password-file (or %s)".formatted(USER, PASSWORD));
+          "basic authentication needs both --user (or %s) and --password-file (or %s)"
+              .formatted(USER, PASSWORD));
     }
   }
 
@@ -106,7 +143,8 @@ final class HistoryConnection {
     try {
       secret = InputFiles.text(file, "a secret").replace("\uFEFF", "").strip();
     } catch (BadInputException e) {
-      throw new BadInputException(option + ": cannot read the file; expected the path of a text file");
+      throw new BadInputException(
+          option + ": cannot read the file; expected the path of a text file");
     }
     if (secret.isEmpty()) {
       throw new BadInputException(option + " " + file + ": the file is empty");

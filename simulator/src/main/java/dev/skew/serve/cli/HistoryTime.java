@@ -22,10 +22,14 @@ final class HistoryTime {
       if (Math.abs(millis) < YEAR_10000_MILLIS) {
         return millis;
       }
-      throw new BadInputException(place + ": '" + text + "' is out of range; Unix timestamps are in seconds");
+      throw new BadInputException(
+          place + ": '" + text + "' is out of range; Unix timestamps are in seconds");
     } catch (DateTimeException | IllegalArgumentException | TypeConversionException e) {
       throw new BadInputException(
-          place + ": '" + text + "' is not a valid time; expected RFC 3339 (2026-11-02T08:00:00Z), a date"
+          place
+              + ": '"
+              + text
+              + "' is not a valid time; expected RFC 3339 (2026-11-02T08:00:00Z), a date"
               + " (2026-11-02), a Unix timestamp, or a relative time (7d, now-6h, now)");
     }
   }
@@ -38,8 +42,13 @@ final class HistoryTime {
       return Long.parseLong(text); // Milliseconds, as in Grafana's URLs.
     }
     if (text.matches("\\d{4}-\\d\\d-\\d\\d.*")) {
-      String time = text.length() == 10 ? text + "T00:00" : text.replaceFirst(" ?UTC$", "Z").replace(' ', 'T');
-      return new QueryTime.Converter().convert(time.matches(".{11}[\\d:.]+") ? time + "Z" : time).millis();
+      String time =
+          text.length() == 10
+              ? text + "T00:00"
+              : text.replaceFirst(" ?UTC$", "Z").replace(' ', 'T');
+      return new QueryTime.Converter()
+          .convert(time.matches(".{11}[\\d:.]+") ? time + "Z" : time)
+          .millis();
     }
     return text.matches("[\\d.]+")
         ? new QueryTime.Converter().convert(text).millis()
@@ -50,9 +59,14 @@ final class HistoryTime {
   static TimeRange range(String place, String text, long nowMillis) throws BadInputException {
     String[] ends = text.split("\\.\\.", -1);
     if (ends.length != 2) {
-      throw new BadInputException(place + ": expected FROM..TO, such as 2026-11-02T08:00..2026-11-02T09:30, got '" + text + "'");
+      throw new BadInputException(
+          place
+              + ": expected FROM..TO, such as 2026-11-02T08:00..2026-11-02T09:30, got '"
+              + text
+              + "'");
     }
-    TimeRange range = new TimeRange(parse(place, ends[0], nowMillis), parse(place, ends[1], nowMillis));
+    TimeRange range =
+        new TimeRange(parse(place, ends[0], nowMillis), parse(place, ends[1], nowMillis));
     if (range.millis() <= 0) {
       throw new BadInputException(place + ": the start must be before the end, got " + range);
     }
@@ -61,7 +75,8 @@ final class HistoryTime {
 
   /** Reads a duration between 1 ms and one day. */
   static long duration(String option, String text) throws BadInputException {
-    String problem = option + ": expected a duration from 1ms to 1d, such as 30s, got '" + text + "'";
+    String problem =
+        option + ": expected a duration from 1ms to 1d, such as 30s, got '" + text + "'";
     try {
       long millis = Durations.parse(text);
       if (millis <= 0 || millis > Duration.ofDays(1).toMillis()) {

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -13,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A dump of any Prometheus, or of a run. */
 record OpenMetricsFile(Path file) implements Telemetry.Input {
@@ -28,7 +29,10 @@ record OpenMetricsFile(Path file) implements Telemetry.Input {
     TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
     String name = file.toString();
     try (InputStream bytes = Files.newInputStream(file);
-        BufferedReader text = new Lines(name.endsWith(".gz") ? new GZIPInputStream(bytes) : bytes, () -> memory.require(store.estimatedBytes(), name))) {
+        BufferedReader text =
+            new Lines(
+                name.endsWith(".gz") ? new GZIPInputStream(bytes) : bytes,
+                () -> memory.require(store.estimatedBytes(), name))) {
       OpenMetricsReader.read(name, text, store);
       return store;
     } catch (OpenMetricsException e) {

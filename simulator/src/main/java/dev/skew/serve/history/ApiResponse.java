@@ -1,6 +1,5 @@
 package dev.skew.serve.history;
 
-import java.nio.ByteBuffer;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +59,9 @@ final class ApiResponse {
 
   private void readSeries(JsonNode node) {
     Map<String, String> labels = new TreeMap<>();
-    node.path("metric").properties().forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
+    node.path("metric")
+        .properties()
+        .forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
     Samples samples = new Samples(node.path("values").size());
     for (JsonNode point : node.path("values")) {
       samples.add(Math.round(point.path(0).asDouble() * 1000), number(point.path(1).asText()));

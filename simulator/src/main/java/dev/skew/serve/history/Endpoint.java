@@ -1,5 +1,7 @@
 package dev.skew.serve.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.skew.rehearse.backtest.HistoryException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A server's base URL and the headers to send to it. Its text form has no credentials. */
 public final class Endpoint {
@@ -22,7 +23,8 @@ public final class Endpoint {
 
   /** Unlike {@link URI}, accepts unescaped special characters in the password. */
   private static final Pattern URL =
-      Pattern.compile("(?i)(?<scheme>https?://)(?:(?<user>[^:/?#]*(?::.*)?)@)?(?<base>[^?#@]+)(?:\\?(?<query>[^#]*))?(?:#.*)?");
+      Pattern.compile(
+          "(?i)(?<scheme>https?://)(?:(?<user>[^:/?#]*(?::.*)?)@)?(?<base>[^?#@]+)(?:\\?(?<query>[^#]*))?(?:#.*)?");
 
   private final URI base;
   private final String query;
@@ -35,7 +37,8 @@ public final class Endpoint {
     if (!parts.matches()) {
       throw invalidUrl();
     }
-    String path = parts.group("base").replaceFirst("(/api/v1(/query|/query_range)?|/graph)?/*$", "");
+    String path =
+        parts.group("base").replaceFirst("(/api/v1(/query|/query_range)?|/graph)?/*$", "");
     this.query = parts.group("query") == null ? "" : parts.group("query");
     try {
       this.base = new URI(parts.group("scheme").toLowerCase(Locale.ROOT) + path);
@@ -55,7 +58,8 @@ public final class Endpoint {
   }
 
   private static HistoryException invalidUrl() {
-    return new HistoryException("--prometheus: invalid URL; expected http://HOST[:PORT][/PREFIX] or https://HOST[:PORT][/PREFIX]");
+    return new HistoryException(
+        "--prometheus: invalid URL; expected http://HOST[:PORT][/PREFIX] or https://HOST[:PORT][/PREFIX]");
   }
 
   private static String decode(String text) {
@@ -68,7 +72,9 @@ public final class Endpoint {
 
   public void basicAuth(String user, String password) {
     secrets.add(password.isEmpty() ? user : password);
-    header(AUTHORIZATION, "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
+    header(
+        AUTHORIZATION,
+        "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
   }
 
   public void bearerToken(String token) {
@@ -113,18 +119,21 @@ public final class Endpoint {
   }
 
   URI uri(String path, String parameters) {
-    String all = query.isEmpty() || parameters.isEmpty() ? query + parameters : query + "&" + parameters;
+    String all =
+        query.isEmpty() || parameters.isEmpty() ? query + parameters : query + "&" + parameters;
     return URI.create(base + "/api/v1/" + path + (all.isEmpty() ? "" : "?" + all));
   }
 
   boolean isSameOrigin(URI other) {
-    return base.getScheme().equalsIgnoreCase(other.getScheme()) && base.getRawAuthority().equalsIgnoreCase(other.getRawAuthority());
+    return base.getScheme().equalsIgnoreCase(other.getScheme())
+        && base.getRawAuthority().equalsIgnoreCase(other.getRawAuthority());
   }
 
   /** Makes text from the server printable: one short line without credentials. */
   String sanitize(String text) {
     String safe = text.replaceAll("://[^/\\s@]{1,500}@", "://");
-    for (String secret : secrets.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList()) {
+    for (String secret :
+        secrets.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList()) {
       safe = secret.isEmpty() ? safe : safe.replace(secret, "<secret>");
     }
     safe = safe.replaceAll("[\\p{Cc}\\s]+", " ").strip();

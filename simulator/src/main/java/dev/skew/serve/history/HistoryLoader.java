@@ -32,7 +32,11 @@ public final class HistoryLoader {
   private final StaleMarkers markers = new StaleMarkers(store);
 
   /** Creates a loader for one call of {@link #load}. */
-  public HistoryLoader(PrometheusClient client, EvaluationSettings settings, MemoryLimit memory, Consumer<String> progress) {
+  public HistoryLoader(
+      PrometheusClient client,
+      EvaluationSettings settings,
+      MemoryLimit memory,
+      Consumer<String> progress) {
     this.source = client.endpoint().toString();
     this.queries = new QuerySplitter(client);
     this.settings = settings;
@@ -43,7 +47,11 @@ public final class HistoryLoader {
   public History load(List<RuleGroup> groups, TimeRange range) {
     ReadPlan plan = new ReadPlan(groups, range, settings);
     List<ReadPlan.Read> reads = plan.reads();
-    long interval = groups.stream().mapToLong(RuleGroup::intervalMillis).min().orElse(settings.intervalMillis());
+    long interval =
+        groups.stream()
+            .mapToLong(RuleGroup::intervalMillis)
+            .min()
+            .orElse(settings.intervalMillis());
     for (int i = 0; i < reads.size(); i++) {
       ReadPlan.Read read = reads.get(i);
       String position = "selector " + (i + 1) + " of " + reads.size();
@@ -56,7 +64,10 @@ public final class HistoryLoader {
           });
       List<Series> series = store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE);
       if (read.needsStaleness() && !series.isEmpty()) {
-        long step = Math.max(1 + interval / 13, Math.min(interval, Sampling.shortestInterval(series).orElse(interval)));
+        long step =
+            Math.max(
+                1 + interval / 13,
+                Math.min(interval, Sampling.shortestInterval(series).orElse(interval)));
         new StalenessProbe(queries, markers, read, settings.lookbackMillis(), step)
             .run(at -> report("checking staleness of " + position, read, at));
       }
@@ -77,12 +88,14 @@ public final class HistoryLoader {
 
   /** Selectors may overlap. The earliest read comes first, so a later one only repeats samples. */
   private void add(TimeRange part, ApiResponse response) {
-    response.series().forEach(
-        (labels, samples) -> {
-          for (int i = samples.countUpTo(part.fromMillis() - 1); i < samples.size(); i++) {
-            store.offer(labels, samples.millisAt(i), samples.valueAt(i));
-          }
-        });
+    response
+        .series()
+        .forEach(
+            (labels, samples) -> {
+              for (int i = samples.countUpTo(part.fromMillis() - 1); i < samples.size(); i++) {
+                store.offer(labels, samples.millisAt(i), samples.valueAt(i));
+              }
+            });
   }
 
   private long usedBytes() {
@@ -91,25 +104,42 @@ public final class HistoryLoader {
 
   private void report(String activity, ReadPlan.Read read, long reachedMillis) {
     memory.require(usedBytes(), read.selector());
-    long percent = Math.min(100, 100 * (reachedMillis - read.range().fromMillis()) / Math.max(1, read.range().millis()));
-    progress.accept(activity + ", " + percent + " %, " + (usedBytes() >> 20) + " MiB: " + read.selector());
+    long percent =
+        Math.min(
+            100,
+            100 * (reachedMillis - read.range().fromMillis()) / Math.max(1, read.range().millis()));
+    progress.accept(
+        activity + ", " + percent + " %, " + (usedBytes() >> 20) + " MiB: " + read.selector());
   }
 
   /** Where no loaded series has samples, {@code up} shows whether the server was running. */
   private Gaps findGaps(TimeRange range) {
     List<Series> all = store.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
-    long interval = Math.min(settings.lookbackMillis() / 2, Sampling.shortestInterval(all).orElse(60_000));
+    long interval =
+        Math.min(settings.lookbackMillis() / 2, Sampling.shortestInterval(all).orElse(60_000));
     long threshold = Gaps.thresholdMillis(interval);
     TimeRanges presence = Sampling.presence(all, threshold);
     List<TimeRange> scrapes = new ArrayList<>();
-    TimeRanges silent = TimeRanges.of(range).minus(presence).coalesce(HOUR_MILLIS);
+    TimeRanges silent =
+        TimeRanges.of(range).minus(presence.shift(0, interval)).coalesce(HOUR_MILLIS);
     for (TimeRange each : silent.list()) {
       queries.range(
           "count(count_over_time(up[" + Durations.format(UP_STEP_MILLIS) + "]))",
           new TimeRange(each.fromMillis() - threshold, each.toMillis() + threshold),
           UP_STEP_MILLIS,
-          (part, response) -> response.series().values().forEach(samples -> scrapes.addAll(Sampling.visibility(samples, 1).coalesce(threshold).list())));
+          (part, response) ->
+              response
+                  .series()
+                  .values()
+                  .forEach(
+                      samples ->
+                          scrapes.addAll(
+                              Sampling.visibility(samples, 1).coalesce(threshold).list())));
     }
-    return Gaps.of(presence.union(new TimeRanges(scrapes)).coalesce(threshold), interval, range, !scrapes.isEmpty());
+    return Gaps.of(
+        presence.union(new TimeRanges(scrapes)).coalesce(threshold),
+        interval,
+        range,
+        !scrapes.isEmpty());
   }
 }

@@ -1,10 +1,11 @@
 package dev.skew.serve.history;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.backtest.HistoryException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -12,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -27,13 +29,13 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Sends one request with a bound on time and size. Redirects never leave the server's origin. */
 public final class HttpTransport {
   private static final int MAX_REDIRECTS = 5;
   private static final int MAX_GET_CHARACTERS = 4_000;
-  private static final int MAX_BODY_BYTES = (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+  private static final int MAX_BODY_BYTES =
+      (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
 
   private final Endpoint endpoint;
   private final Duration timeout;
@@ -55,7 +57,9 @@ public final class HttpTransport {
     this.endpoint = endpoint;
     this.timeout = timeout;
     HttpClient.Builder builder =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(10));
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(10));
     this.client = (caPem == null ? builder : builder.sslContext(trusting(caPem))).build();
   }
 
@@ -63,19 +67,23 @@ public final class HttpTransport {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+      for (Certificate each :
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
         store.setCertificateEntry("ca" + store.size(), each);
       }
       if (store.size() == 0) {
         throw new GeneralSecurityException("no certificates");
       }
-      TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       trust.init(store);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new HistoryException("--ca-file: no valid certificate; expected PEM text with -----BEGIN CERTIFICATE-----");
+      throw new HistoryException(
+          "--ca-file: no valid certificate; expected PEM text with -----BEGIN CERTIFICATE-----");
     }
   }
 
@@ -88,9 +96,14 @@ public final class HttpTransport {
     URI uri = endpoint.uri(path, isPost ? "" : parameters);
     for (int i = 0; i <= MAX_REDIRECTS; i++) {
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(uri).header("Accept", "application/json").header("Accept-Encoding", "gzip").header("User-Agent", "skew");
+          HttpRequest.newBuilder(uri)
+              .header("Accept", "application/json")
+              .header("Accept-Encoding", "gzip")
+              .header("User-Agent", "skew");
       if (isPost) {
-        request.header("Content-Type", "application/x-www-form-urlencoded").POST(HttpRequest.BodyPublishers.ofString(parameters));
+        request
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(parameters));
       }
       endpoint.headers().forEach(request::setHeader);
       Reply reply = exchange(request.build());
@@ -100,7 +113,8 @@ public final class HttpTransport {
       }
       uri = redirect(uri, location.get());
     }
-    throw new HistoryException(endpoint + ": too many redirects; check the URL and the credentials");
+    throw new HistoryException(
+        endpoint + ": too many redirects; check the URL and the credentials");
   }
 
   private URI redirect(URI from, String location) {
@@ -131,13 +145,23 @@ public final class HttpTransport {
           }
         };
     CompletableFuture<HttpResponse<Void>> pending =
-        client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(collect)));
+        client.sendAsync(
+            request,
+            HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(collect)));
     try {
-      HttpResponse<Void> response = overflow.applyToEither(pending, each -> each).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      return new Reply(response.statusCode(), response.headers(), ByteBuffer.wrap(decompress(response.headers(), body.toByteArray())));
+      HttpResponse<Void> response =
+          overflow
+              .applyToEither(pending, each -> each)
+              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return new Reply(
+          response.statusCode(),
+          response.headers(),
+          ByteBuffer.wrap(decompress(response.headers(), body.toByteArray())));
     } catch (TimeoutException e) {
       throw new QueryLimitException(
-          "%s: no complete response within %s; check the server or raise --timeout".formatted(endpoint, Durations.format(timeout.toMillis())), true);
+          "%s: no complete response within %s; check the server or raise --timeout"
+              .formatted(endpoint, Durations.format(timeout.toMillis())),
+          true);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof QueryLimitException limit) {
         throw limit;
@@ -165,6 +189,7 @@ public final class HttpTransport {
   }
 
   private QueryLimitException tooLarge() {
-    return new QueryLimitException(endpoint + ": response exceeds " + (MAX_BODY_BYTES >> 20) + " MiB", false);
+    return new QueryLimitException(
+        endpoint + ": response exceeds " + (MAX_BODY_BYTES >> 20) + " MiB", false);
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.serve.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.backtest.TimeRange;
@@ -17,7 +19,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Calls the query API, retries temporary failures and explains permanent ones. */
 public final class PrometheusClient {
@@ -78,8 +79,15 @@ public final class PrometheusClient {
 
   ApiResponse range(String query, TimeRange range, long stepMillis) {
     // A step in float seconds can be truncated to the millisecond below it.
-    return matrix("query_range", query,
-        "&start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis()) + "&step=" + Durations.format(stepMillis));
+    return matrix(
+        "query_range",
+        query,
+        "&start="
+            + seconds(range.fromMillis())
+            + "&end="
+            + seconds(range.toMillis())
+            + "&step="
+            + Durations.format(stepMillis));
   }
 
   private static String seconds(long millis) {
@@ -93,7 +101,10 @@ public final class PrometheusClient {
       response = require(call(path, parameters));
     }
     if (!response.field("resultType").equals("matrix")) {
-      throw failure("did not return a range vector for " + query + "; check that it is a Prometheus query API");
+      throw failure(
+          "did not return a range vector for "
+              + query
+              + "; check that it is a Prometheus query API");
     }
     return response;
   }
@@ -108,15 +119,30 @@ public final class PrometheusClient {
           return reply;
         }
         problem = describe(reply);
-        wait = Math.max(wait, reply.headers().firstValue("Retry-After").map(PrometheusClient::retryAfterMillis).orElse(0L));
+        wait =
+            Math.max(
+                wait,
+                reply
+                    .headers()
+                    .firstValue("Retry-After")
+                    .map(PrometheusClient::retryAfterMillis)
+                    .orElse(0L));
       } catch (IOException e) {
         problem = describe(e);
       }
       if (wait > MAX_RETRY_AFTER_MILLIS) {
-        throw failure(problem + "; the server asks to wait " + Durations.format(wait / 1000 * 1000) + ", so try again later");
+        throw failure(
+            problem
+                + "; the server asks to wait "
+                + Durations.format(wait / 1000 * 1000)
+                + ", so try again later");
       }
       if (attempt == retries) {
-        throw failure(problem + " (" + Words.count(attempt + 1L, "attempt") + "); check the URL and the server");
+        throw failure(
+            problem
+                + " ("
+                + Words.count(attempt + 1L, "attempt")
+                + "); check the URL and the server");
       }
       try {
         backoff.await(wait, problem);
@@ -130,7 +156,9 @@ public final class PrometheusClient {
   private static boolean isTemporary(HttpTransport.Reply reply, boolean isMinimal) {
     int status = reply.status();
     boolean isServerError = status >= 500 && status != 501;
-    return status == 408 || status == 429 || (isServerError && (isMinimal || !(isLimit(reply) || isTimeout(reply))));
+    return status == 408
+        || status == 429
+        || (isServerError && (isMinimal || !(isLimit(reply) || isTimeout(reply))));
   }
 
   private static boolean isLimit(HttpTransport.Reply reply) {
@@ -138,7 +166,8 @@ public final class PrometheusClient {
   }
 
   private static boolean isTimeout(HttpTransport.Reply reply) {
-    return reply.status() == 504 || ApiResponse.parse(reply.body()).filter(ApiResponse::isTimeout).isPresent();
+    return reply.status() == 504
+        || ApiResponse.parse(reply.body()).filter(ApiResponse::isTimeout).isPresent();
   }
 
   private static long retryAfterMillis(String value) {
@@ -146,7 +175,9 @@ public final class PrometheusClient {
       return Long.parseLong(value) * 1000;
     }
     try {
-      return Duration.between(Instant.now(), ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME)).toMillis();
+      return Duration.between(
+              Instant.now(), ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME))
+          .toMillis();
     } catch (DateTimeException e) {
       return 0;
     }
@@ -159,17 +190,21 @@ public final class PrometheusClient {
       return response.get();
     }
     if (status == 401 || status == 403) {
-      throw failure(describe(reply)
-          + (endpoint.hasCredentials() ? "; check the credentials" : "; supply --user or --bearer-token-file")
-          + ", and for a multi-tenant server --header 'X-Scope-OrgID: TENANT'");
+      throw failure(
+          describe(reply)
+              + (endpoint.hasCredentials()
+                  ? "; check the credentials"
+                  : "; supply --user or --bearer-token-file")
+              + ", and for a multi-tenant server --header 'X-Scope-OrgID: TENANT'");
     }
     if (status == 404) {
       throw failure("HTTP 404 for /api/v1/query; check the URL's path prefix, such as /prometheus");
     }
     if (status / 100 == 2 && response.isEmpty()) {
-      throw failure(isHtml(reply)
-          ? "returned an HTML page, probably a login page; check the path prefix, or supply --bearer-token-file or --header"
-          : "returned an invalid or truncated response; check that it is a Prometheus query API");
+      throw failure(
+          isHtml(reply)
+              ? "returned an HTML page, probably a login page; check the path prefix, or supply --bearer-token-file or --header"
+              : "returned an invalid or truncated response; check that it is a Prometheus query API");
     }
     if (isLimit(reply) || isTimeout(reply)) {
       throw new QueryLimitException(endpoint + ": " + describe(reply), isTimeout(reply));
@@ -182,7 +217,10 @@ public final class PrometheusClient {
   }
 
   private String describe(HttpTransport.Reply reply) {
-    String detail = isHtml(reply) ? "" : ApiResponse.parse(reply.body()).map(ApiResponse::error).orElse(reply.text());
+    String detail =
+        isHtml(reply)
+            ? ""
+            : ApiResponse.parse(reply.body()).map(ApiResponse::error).orElse(reply.text());
     return "HTTP " + reply.status() + (detail.isBlank() ? "" : ": " + endpoint.sanitize(detail));
   }
 
@@ -190,11 +228,14 @@ public final class PrometheusClient {
   private String describe(IOException e) {
     String message = endpoint.sanitize(String.valueOf(e.getMessage()));
     if (e instanceof SSLException && !message.contains("reset")) {
-      throw failure(message.contains("PKIX path building")
-          ? "the server's certificate is not trusted; supply its CA with --ca-file"
-          : "TLS error: " + message + "; check the URL's scheme and host name, and --ca-file");
+      throw failure(
+          message.contains("PKIX path building")
+              ? "the server's certificate is not trusted; supply its CA with --ca-file"
+              : "TLS error: " + message + "; check the URL's scheme and host name, and --ca-file");
     }
-    return e instanceof ConnectException || e instanceof HttpConnectTimeoutException ? "cannot connect" : "connection failed: " + message;
+    return e instanceof ConnectException || e instanceof HttpConnectTimeoutException
+        ? "cannot connect"
+        : "connection failed: " + message;
   }
 
   private HistoryException failure(String problem) {

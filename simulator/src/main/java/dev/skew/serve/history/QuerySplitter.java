@@ -38,20 +38,37 @@ final class QuerySplitter {
   }
 
   void samples(String selector, TimeRange range, PartHandler handler) {
-    split(selector, range, new Sizes(1, 1000, HOUR_MILLIS, MAX_RAW_MILLIS), part -> client.samples(selector, part), handler);
+    split(
+        selector,
+        range,
+        new Sizes(1, 1000, HOUR_MILLIS, MAX_RAW_MILLIS),
+        part -> client.samples(selector, part),
+        handler);
   }
 
   /** Evaluates at multiples of the step, because query frontends may align requests to them. */
   void range(String query, TimeRange range, long step, PartHandler handler) {
     TimeRange aligned =
-        new TimeRange(range.fromMillis() + Math.floorMod(-range.fromMillis(), step), range.toMillis() - Math.floorMod(range.toMillis(), step));
-    split(query, aligned, new Sizes(step, 1, 1000, MAX_POINTS), part -> client.range(query, part, step), handler);
+        new TimeRange(
+            range.fromMillis() + Math.floorMod(-range.fromMillis(), step),
+            range.toMillis() - Math.floorMod(range.toMillis(), step));
+    split(
+        query,
+        aligned,
+        new Sizes(step, 1, 1000, MAX_POINTS),
+        part -> client.range(query, part, step),
+        handler);
   }
 
   /** Request sizes, in units. */
   private record Sizes(long unitMillis, long min, long first, long max) {}
 
-  private void split(String query, TimeRange range, Sizes sizes, Function<TimeRange, ApiResponse> request, PartHandler handler) {
+  private void split(
+      String query,
+      TimeRange range,
+      Sizes sizes,
+      Function<TimeRange, ApiResponse> request,
+      PartHandler handler) {
     long size = sizes.first;
     long from = range.fromMillis();
     int timeouts = 0;
@@ -64,7 +81,11 @@ final class QuerySplitter {
         response = request.apply(part);
       } catch (QueryLimitException e) {
         if (e.isTimeout() ? ++timeouts > client.retries() : size <= sizes.min) {
-          throw new HistoryException(e.getMessage() + "; splitting " + query + " did not help, so narrow the selector or raise the limit");
+          throw new HistoryException(
+              e.getMessage()
+                  + "; splitting "
+                  + query
+                  + " did not help, so narrow the selector or raise the limit");
         }
         size = Math.max(sizes.min, size / 2);
         holdFor = PROBE_AFTER;
@@ -84,7 +105,8 @@ final class QuerySplitter {
     for (String warning : response.warnings()) {
       incomplete.add(part);
       if (warnings.size() < MAX_WARNINGS) {
-        warnings.add("data may be incomplete; the server warns: " + client.endpoint().sanitize(warning));
+        warnings.add(
+            "data may be incomplete; the server warns: " + client.endpoint().sanitize(warning));
       }
     }
     if (response.hasHistograms()) {

@@ -12,14 +12,18 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** What a server's status endpoints say about how it evaluates rules. */
 public record ServerSettings(
-    Optional<Mode> mode, Optional<Long> intervalMillis, Optional<Long> lookbackMillis, Labels externalLabels) {
+    Optional<Mode> mode,
+    Optional<Long> intervalMillis,
+    Optional<Long> lookbackMillis,
+    Labels externalLabels) {
   public static final ServerSettings UNKNOWN =
       new ServerSettings(Optional.empty(), Optional.empty(), Optional.empty(), Labels.EMPTY);
 
   /** Checks access to the server and reads its settings. */
   public static ServerSettings read(PrometheusClient client) {
     client.checkAccess();
-    Map<?, ?> global = client.status("config").map(config -> global(config.field("yaml"))).orElse(Map.of());
+    Map<?, ?> global =
+        client.status("config").map(config -> global(config.field("yaml"))).orElse(Map.of());
     Map<String, String> labels = new TreeMap<>();
     if (global.get("external_labels") instanceof Map<?, ?> external) {
       external.forEach((name, value) -> labels.put(String.valueOf(name), String.valueOf(value)));
@@ -41,8 +45,12 @@ public record ServerSettings(
 
   private static Map<?, ?> global(String yaml) {
     try {
-      Object config = new Load(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build()).loadFromString(yaml);
-      return config instanceof Map<?, ?> root && root.get("global") instanceof Map<?, ?> global ? global : Map.of();
+      Object config =
+          new Load(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build())
+              .loadFromString(yaml);
+      return config instanceof Map<?, ?> root && root.get("global") instanceof Map<?, ?> global
+          ? global
+          : Map.of();
     } catch (YamlEngineException e) {
       return Map.of();
     }

@@ -26,7 +26,12 @@ final class StalenessProbe {
   private final long lookbackMillis;
   private final long stepMillis;
 
-  StalenessProbe(QuerySplitter queries, StaleMarkers markers, ReadPlan.Read read, long lookbackMillis, long stepMillis) {
+  StalenessProbe(
+      QuerySplitter queries,
+      StaleMarkers markers,
+      ReadPlan.Read read,
+      long lookbackMillis,
+      long stepMillis) {
     this.queries = queries;
     this.markers = markers;
     this.read = read;
@@ -36,7 +41,9 @@ final class StalenessProbe {
 
   void run(LongConsumer onReached) {
     // Earlier counts would include samples that were not loaded.
-    TimeRange range = new TimeRange(read.range().fromMillis() + lookbackMillis, read.range().toMillis() + stepMillis);
+    TimeRange range =
+        new TimeRange(
+            read.range().fromMillis() + lookbackMillis, read.range().toMillis() + stepMillis);
     queries.range(
         "count(" + read.selector() + ")",
         range,
@@ -50,8 +57,11 @@ final class StalenessProbe {
   }
 
   private void compare(TimeRange part, Samples serverCounts) {
-    for (long from = part.fromMillis(); from <= part.toMillis(); from += DETAIL_STEPS * stepMillis) {
-      TimeRange page = new TimeRange(from, Math.min(part.toMillis(), from + (DETAIL_STEPS - 1) * stepMillis));
+    for (long from = part.fromMillis();
+        from <= part.toMillis();
+        from += DETAIL_STEPS * stepMillis) {
+      TimeRange page =
+          new TimeRange(from, Math.min(part.toMillis(), from + (DETAIL_STEPS - 1) * stepMillis));
       int[] local = localCounts(page);
       long first = Long.MAX_VALUE;
       long last = Long.MIN_VALUE;
@@ -94,7 +104,8 @@ final class StalenessProbe {
         int last = visibleSample(samples, at);
         if (last > marked && samples.millisAt(last) < at && indexOf(server, at) < 0) {
           // The marker lies within the last step, normally at the time of the next scrape.
-          long nextScrape = samples.millisAt(last) + Sampling.intervalAt(samples, last).orElse(stepMillis);
+          long nextScrape =
+              samples.millisAt(last) + Sampling.intervalAt(samples, last).orElse(stepMillis);
           markers.add(series.labels(), Math.max(at - stepMillis + 1, Math.min(at, nextScrape)));
           marked = last;
         }
@@ -115,7 +126,11 @@ final class StalenessProbe {
   /** The index of the sample that an instant selector returns, or -1. */
   private int visibleSample(Samples samples, long atMillis) {
     int last = samples.countUpTo(atMillis) - 1;
-    return last >= 0 && atMillis - samples.millisAt(last) < lookbackMillis && !Samples.isStale(samples.valueAt(last)) ? last : -1;
+    return last >= 0
+            && atMillis - samples.millisAt(last) < lookbackMillis
+            && !Samples.isStale(samples.valueAt(last))
+        ? last
+        : -1;
   }
 
   private static int indexOf(Samples samples, long atMillis) {

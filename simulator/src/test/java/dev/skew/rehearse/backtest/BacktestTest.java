@@ -1,5 +1,8 @@
 package dev.skew.rehearse.backtest;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -11,8 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Histories have one sample a minute for 300 minutes; the backtest covers minutes 100 to 300. */
 class BacktestTest {
@@ -71,7 +72,8 @@ class BacktestTest {
 
     assertThat(firings("alert: A, expr: absent(up)")).isEmpty();
     assertThat(firings("alert: A, expr: up == 0, for: 5m")).containsExactly("100-150", "205-300");
-    assertThat(result("alert: A, expr: up > 0").reasons()).containsExactly("complete data for 75 % of the range");
+    assertThat(result("alert: A, expr: up > 0").reasons())
+        .containsExactly("complete data for 75 % of the range");
   }
 
   @Test
@@ -87,7 +89,8 @@ class BacktestTest {
     series("x", "0-119=0 120-129=1 130-300=0");
     series("r", "0-300=9", "replica", "a");
 
-    assertThat(firings("record: r, expr: 2 * x", "alert: A, expr: r > 1")).containsExactly("120-130");
+    assertThat(firings("record: r, expr: 2 * x", "alert: A, expr: r > 1"))
+        .containsExactly("120-130");
   }
 
   @Test
@@ -103,7 +106,8 @@ class BacktestTest {
   void aWindowOverARecordedSeriesIsWarmedUp() throws Exception {
     series("x", "0-19=0 20-20=1 21-300=0");
 
-    assertThat(firings("record: r, expr: x", "alert: A, expr: 'max_over_time(r[90m]) > 0'")).containsExactly("100-110");
+    assertThat(firings("record: r, expr: x", "alert: A, expr: 'max_over_time(r[90m]) > 0'"))
+        .containsExactly("100-110");
   }
 
   @Test
@@ -112,11 +116,16 @@ class BacktestTest {
     series("ALERTS", "150-159=1", "alertname", "A", "alertstate", "firing");
     series("ALERTS", "200-209=1", "alertname", "Other", "alertstate", "firing");
 
-    assertThat(firings("alert: A, expr: x > 0", "alert: B, expr: 'count(ALERTS{alertname!=\"B\"})'")).containsExactly("120-130", "200-210");
+    assertThat(
+            firings("alert: A, expr: x > 0", "alert: B, expr: 'count(ALERTS{alertname!=\"B\"})'"))
+        .containsExactly("120-130", "200-210");
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       x > 5                        | DID_NOT_FIRE  | ''
       absent(x)                    | DID_NOT_FIRE  | ''
       filtered > 0                 | DID_NOT_FIRE  | ''
@@ -137,14 +146,21 @@ class BacktestTest {
       x > 5 unless nope            | PARTLY_TESTED | no data for nope
       absent(nope)                 | FIRED         | no data for nope
       """)
-  void onlyARuleThatCouldHaveFiredIsReportedAsQuiet(String expression, RuleResult.Status status, String reason) throws Exception {
+  void onlyARuleThatCouldHaveFiredIsReportedAsQuiet(
+      String expression, RuleResult.Status status, String reason) throws Exception {
     series("x", "0-300=1", "id", "a");
     series("x", "0-300=1", "id", "b");
     series("y", "0-300=1");
     series("old", "0-50=1");
 
-    RuleResult result = result("record: fed, expr: x", "record: unfed, expr: nope", "record: filtered, expr: x > 5",
-        "record: broken, expr: y / on() x", "alert: Quiet, expr: x > 5", "alert: A, expr: '" + expression + "'");
+    RuleResult result =
+        result(
+            "record: fed, expr: x",
+            "record: unfed, expr: nope",
+            "record: filtered, expr: x > 5",
+            "record: broken, expr: y / on() x",
+            "alert: Quiet, expr: x > 5",
+            "alert: A, expr: '" + expression + "'");
 
     assertThat(result.status()).isEqualTo(status);
     assertThat(String.join("\n", result.reasons())).contains(reason);
@@ -155,7 +171,8 @@ class BacktestTest {
   void aHistoryShorterThanTheForDurationTestsNothing() throws Exception {
     series("x", "0-300=1");
 
-    assertThat(result("alert: A, expr: x > 0, for: 6h").status()).isEqualTo(RuleResult.Status.NOT_TESTED);
+    assertThat(result("alert: A, expr: x > 0, for: 6h").status())
+        .isEqualTo(RuleResult.Status.NOT_TESTED);
   }
 
   @Test
@@ -174,10 +191,12 @@ class BacktestTest {
   @Test
   void alternativesAreEvaluatedOnTheSameHistory() throws Exception {
     series("x", "0-119=0 120-139=9 140-199=0 200-202=2 203-300=0");
-    Rule.Alerting slower = (Rule.Alerting) groups("alert: A, expr: x > 1, for: 5m").get(0).rules().get(0);
+    Rule.Alerting slower =
+        (Rule.Alerting) groups("alert: A, expr: x > 1, for: 5m").get(0).rules().get(0);
     alternatives = rule -> List.of(slower);
 
-    assertThat(minutes(run("alert: A, expr: x > 1").of(slower).orElseThrow().firings())).containsExactly("125-140");
+    assertThat(minutes(run("alert: A, expr: x > 1").of(slower).orElseThrow().firings()))
+        .containsExactly("125-140");
   }
 
   @Test
@@ -185,15 +204,21 @@ class BacktestTest {
     series("x", "0-300=1");
     memory = new MemoryLimit(store.estimatedBytes() + 100, 0);
 
-    assertThatThrownBy(() -> run("alert: A, expr: x > 0")).hasMessageContaining("exceeds the memory limit");
+    assertThatThrownBy(() -> run("alert: A, expr: x > 0"))
+        .hasMessageContaining("exceeds the memory limit");
   }
 
   /** Adds runs of samples, each written as first minute, last minute and value. */
   private void series(String name, String runs, String... labels) {
     for (String run : runs.split(" ", -1)) {
       String[] parts = run.split("[-=]", -1);
-      for (int minute = Integer.parseInt(parts[0]); minute <= Integer.parseInt(parts[1]); minute++) {
-        store.add(Labels.of(labels).with(Labels.NAME, name), minute * MINUTE, Double.parseDouble(parts[2]));
+      for (int minute = Integer.parseInt(parts[0]);
+          minute <= Integer.parseInt(parts[1]);
+          minute++) {
+        store.add(
+            Labels.of(labels).with(Labels.NAME, name),
+            minute * MINUTE,
+            Double.parseDouble(parts[2]));
       }
     }
   }
@@ -204,7 +229,13 @@ class BacktestTest {
   }
 
   private Backtest run(String... rules) throws BadFileException {
-    History history = History.ofDump("dump", store, new TimeRange(100 * MINUTE, 300 * MINUTE), EvaluationSettings.DEFAULT, memory);
+    History history =
+        History.ofDump(
+            "dump",
+            store,
+            new TimeRange(100 * MINUTE, 300 * MINUTE),
+            EvaluationSettings.DEFAULT,
+            memory);
     return Backtest.run(history.excluding(incidents), groups(rules), alternatives);
   }
 
@@ -219,6 +250,8 @@ class BacktestTest {
   }
 
   private static List<String> minutes(List<Firing> firings) {
-    return firings.stream().map(each -> each.range().fromMillis() / MINUTE + "-" + each.range().toMillis() / MINUTE).toList();
+    return firings.stream()
+        .map(each -> each.range().fromMillis() / MINUTE + "-" + each.range().toMillis() / MINUTE)
+        .toList();
   }
 }

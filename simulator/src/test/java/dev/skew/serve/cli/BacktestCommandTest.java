@@ -1,5 +1,9 @@
 package dev.skew.serve.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.backtest.MemoryLimit;
@@ -22,9 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class BacktestCommandTest {
   private static final long START_SECONDS = Instant.parse("2026-11-02T00:00:00Z").getEpochSecond();
@@ -35,7 +36,10 @@ class BacktestCommandTest {
 
   BacktestCommandTest(@TempDir Path folder) throws IOException {
     this.folder = folder;
-    rules = write("rules.yml", """
+    rules =
+        write(
+            "rules.yml",
+            """
         groups:
           - name: queues
             rules:
@@ -44,10 +48,17 @@ class BacktestCommandTest {
               - {alert: QueueHuge, expr: depth > 50}
               - {alert: DiskFull, expr: disk_used > 0.9}
         """);
-    dump = write("dump.om",
-        IntStream.rangeClosed(0, 120)
-            .mapToObj(minute -> "depth{queue=\"mail\"} " + (minute / 30 == 1 ? 9 : 1) + " " + (START_SECONDS + 60L * minute))
-            .collect(Collectors.joining("\n", "", "\n# EOF\n")));
+    dump =
+        write(
+            "dump.om",
+            IntStream.rangeClosed(0, 120)
+                .mapToObj(
+                    minute ->
+                        "depth{queue=\"mail\"} "
+                            + (minute / 30 == 1 ? 9 : 1)
+                            + " "
+                            + (START_SECONDS + 60L * minute))
+                .collect(Collectors.joining("\n", "", "\n# EOF\n")));
   }
 
   private String write(String name, String text) throws IOException {
@@ -56,7 +67,9 @@ class BacktestCommandTest {
 
   private Terminal.Answer backtest(String... options) {
     return new Terminal(Wiring.runner())
-        .type(Stream.concat(Stream.of("backtest", rules, "--openmetrics", dump), Stream.of(options)).toArray(String[]::new));
+        .type(
+            Stream.concat(Stream.of("backtest", rules, "--openmetrics", dump), Stream.of(options))
+                .toArray(String[]::new));
   }
 
   @Test
@@ -67,12 +80,18 @@ class BacktestCommandTest {
     assertThat(answer.out())
         .containsPattern("QueueFull +─+▒+█+─+ +fired 1 time")
         .containsPattern("DiskFull +·+ +not tested")
-        .contains("2026-11-02 00:32:00 to 2026-11-02 01:00:00  28m", "no data for disk_used", "2 fired, 1 did not fire, 1 not tested");
+        .contains(
+            "2026-11-02 00:32:00 to 2026-11-02 01:00:00  28m",
+            "no data for disk_used",
+            "2 fired, 1 did not fire, 1 not tested");
   }
 
   @Test
   void listsNotificationsAndExplainsUndeliveredAlerts() throws IOException {
-    String routing = write("alertmanager.yml", """
+    String routing =
+        write(
+            "alertmanager.yml",
+            """
         route:
           receiver: blackhole
           routes: [{receiver: pager, matchers: [severity=critical]}]
@@ -82,8 +101,12 @@ class BacktestCommandTest {
         """);
 
     assertThat(backtest("--routing", routing).out())
-        .contains("2 notifications to pager", "00:32:30  firing    QueueFull", "QueueLong, 1 time: receiver \"blackhole\" has no integration");
-    JsonNode json = new ObjectMapper().readTree(backtest("--routing", routing, "--format", "json").out());
+        .contains(
+            "2 notifications to pager",
+            "00:32:30  firing    QueueFull",
+            "QueueLong, 1 time: receiver \"blackhole\" has no integration");
+    JsonNode json =
+        new ObjectMapper().readTree(backtest("--routing", routing, "--format", "json").out());
     assertThat(json.at("/notifications/0/at").asText()).isEqualTo("2026-11-02T00:32:30Z");
     assertThat(json.at("/undelivered/0/alert").asText()).isEqualTo("QueueLong");
   }
@@ -91,9 +114,14 @@ class BacktestCommandTest {
   @Test
   void appliesTheProfileAndTheKnownIncidents() throws IOException {
     String profile = write("profile.yml", "promql_mode: 2\nevaluation_interval: 30s\n");
-    String incidents = write("incidents.txt", "# mail outage\r\n2026-11-02 00:25 .. 2026-11-02 01:00\r\n");
+    String incidents =
+        write("incidents.txt", "# mail outage\r\n2026-11-02 00:25 .. 2026-11-02 01:00\r\n");
 
-    JsonNode json = new ObjectMapper().readTree(backtest("--profile", profile, "--exclude-file", incidents, "--format", "json").out());
+    JsonNode json =
+        new ObjectMapper()
+            .readTree(
+                backtest("--profile", profile, "--exclude-file", incidents, "--format", "json")
+                    .out());
 
     assertThat(json.at("/promqlMode").asInt()).isEqualTo(2);
     assertThat(json.at("/rules/0/intervalSeconds").asInt()).isEqualTo(30);
@@ -110,13 +138,25 @@ class BacktestCommandTest {
 
   @Test
   void readingAFileStopsAtTheMemoryLimit() {
-    assertThatThrownBy(() -> new OpenMetricsFile(Path.of(dump)).read(new MemoryLimit(100, 0))).hasMessageContaining("memory limit");
+    assertThatThrownBy(() -> new OpenMetricsFile(Path.of(dump)).read(new MemoryLimit(100, 0)))
+        .hasMessageContaining("memory limit");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"2026-11-02", "2026-11-02T01:00:00+01:00", "2026-11-02 00:00", "1793577600", "1793577600000", "7d", "now-168h", "-1w"})
+  @ValueSource(
+      strings = {
+        "2026-11-02",
+        "2026-11-02T01:00:00+01:00",
+        "2026-11-02 00:00",
+        "1793577600",
+        "1793577600000",
+        "7d",
+        "now-168h",
+        "-1w"
+      })
   void readsEveryFormOfTime(String text) throws BadInputException {
-    assertThat(HistoryTime.parse("--from", text, 1000 * (START_SECONDS + 7 * 86_400))).isEqualTo(1000 * START_SECONDS);
+    assertThat(HistoryTime.parse("--from", text, 1000 * (START_SECONDS + 7 * 86_400)))
+        .isEqualTo(1000 * START_SECONDS);
   }
 
   @ParameterizedTest
@@ -144,16 +184,26 @@ class BacktestCommandTest {
 
     assertThat(sent("Authorization", token)).isEqualTo("Bearer env");
     assertThat(sent("Authorization", token, "--bearer-token-file", file)).isEqualTo("Bearer pw");
-    assertThat(sent("Authorization", token, "--user", "ann", "--password-file", file)).isEqualTo("Basic YW5uOnB3");
-    assertThat(sent("Authorization", Map.of("SKEW_PROMETHEUS_USER", "ann", "SKEW_PROMETHEUS_PASSWORD", "pw"))).isEqualTo("Basic YW5uOnB3");
+    assertThat(sent("Authorization", token, "--user", "ann", "--password-file", file))
+        .isEqualTo("Basic YW5uOnB3");
+    assertThat(
+            sent(
+                "Authorization",
+                Map.of("SKEW_PROMETHEUS_USER", "ann", "SKEW_PROMETHEUS_PASSWORD", "pw")))
+        .isEqualTo("Basic YW5uOnB3");
     assertThat(sent("X-Scope-OrgID", Map.of(), "--header", "X-Scope-OrgID: a|b")).isEqualTo("a|b");
   }
 
-  private static String sent(String header, Map<String, String> environment, String... options) throws Exception {
+  private static String sent(String header, Map<String, String> environment, String... options)
+      throws Exception {
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-    Console console = new Console(InputStream.nullInputStream(), nowhere, nowhere, false, false, false, 0);
-    try (ScriptedServer server = new ScriptedServer(ScriptedServer.reply(200, ScriptedServer.EMPTY))) {
-      ServerSettings.read(CommandLine.populateCommand(new HistoryConnection(), options).client("http://" + server.address(), environment, console));
+    Console console =
+        new Console(InputStream.nullInputStream(), nowhere, nowhere, false, false, false, 0);
+    try (ScriptedServer server =
+        new ScriptedServer(ScriptedServer.reply(200, ScriptedServer.EMPTY))) {
+      ServerSettings.read(
+          CommandLine.populateCommand(new HistoryConnection(), options)
+              .client("http://" + server.address(), environment, console));
       return server.requests().get(0).getRequestHeaders().getFirst(header);
     }
   }

@@ -1,5 +1,9 @@
 package dev.skew.serve.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,18 +35,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Compares backtests with the ALERTS series of a Prometheus that evaluates the same rules. */
 class BacktestPrometheusTest {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Pattern ADDRESS = Pattern.compile("Listening on\".* address=(127\\.0\\.0\\.1:\\d+)");
-  private static final String PASSWORD_HASH = "$2b$04$Vk7MRMPBQfMAFR7JswReJ.Y/abR26dAh6LNfjoOjEUDvmixQZtf7O";
+  private static final Pattern ADDRESS =
+      Pattern.compile("Listening on\".* address=(127\\.0\\.0\\.1:\\d+)");
+  private static final String PASSWORD_HASH =
+      "$2b$04$Vk7MRMPBQfMAFR7JswReJ.Y/abR26dAh6LNfjoOjEUDvmixQZtf7O";
 
   /** The offsets keep the server's evaluations from racing with its scrapes on a busy machine. */
-  private static final String RULES = """
+  private static final String RULES =
+      """
       groups:
         - name: test
           rules:
@@ -76,12 +80,19 @@ class BacktestPrometheusTest {
 
   @Test
   void firingIntervalsEqualTheAlertsSeries() throws Exception {
-    try (ScriptedServer exporter = new ScriptedServer(exchange -> ScriptedServer.reply(200, metrics(), "Content-Type", "text/plain; version=0.0.4").handle(exchange))) {
-      start("""
+    try (ScriptedServer exporter =
+        new ScriptedServer(
+            exchange ->
+                ScriptedServer.reply(200, metrics(), "Content-Type", "text/plain; version=0.0.4")
+                    .handle(exchange))) {
+      start(
+          """
           global: {scrape_interval: 250ms, evaluation_interval: 250ms}
           rule_files: [rules.yml]
           scrape_configs: [{job_name: fake, static_configs: [{targets: ['%s']}]}]
-          """.formatted(exporter.address()), "basic_auth_users: {ann: '" + PASSWORD_HASH + "'}");
+          """
+              .formatted(exporter.address()),
+          "basic_auth_users: {ann: '" + PASSWORD_HASH + "'}");
       Poll.until(() -> scrapes.get() > 26);
       String to = String.valueOf(Instant.now().getEpochSecond() - 1);
       String url = "http://ann:s3cret@" + address + "/prom";
@@ -89,7 +100,9 @@ class BacktestPrometheusTest {
       assertThat(query("depth[5m]", to).path("error").asText()).contains("too many samples");
       assertMatchesServer(backtest(url, "--from=5m", "--to=" + to), to);
       assertMatchesServer(backtest(url, "--from=5m", "--to=" + to, "--use-recorded"), to);
-      assertThat(backtest(url.replace("s3cret", "wr0ng")).err()).contains("HTTP 401").doesNotContain("wr0ng");
+      assertThat(backtest(url.replace("s3cret", "wr0ng")).err())
+          .contains("HTTP 401")
+          .doesNotContain("wr0ng");
       assertThat(backtest(url.replace("/prom", "")).err()).contains("path prefix");
     }
   }
@@ -98,18 +111,27 @@ class BacktestPrometheusTest {
   @Tag("soak")
   void aPrivateCertificateNeedsItsCaFile() throws Exception {
     String certificate = folder.resolve("cert.pem").toString();
-    String openssl = "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=test -addext subjectAltName=IP:127.0.0.1";
-    assumeTrue(new ProcessBuilder("sh", "-c", openssl).directory(folder.toFile()).start().waitFor() == 0, "openssl is missing");
-    start("{}", "tls_server_config: {cert_file: '%s', key_file: '%s'}".formatted(certificate, folder.resolve("key.pem")));
+    String openssl =
+        "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=test -addext subjectAltName=IP:127.0.0.1";
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", openssl).directory(folder.toFile()).start().waitFor() == 0,
+        "openssl is missing");
+    start(
+        "{}",
+        "tls_server_config: {cert_file: '%s', key_file: '%s'}"
+            .formatted(certificate, folder.resolve("key.pem")));
     String url = "https://" + address + "/prom";
 
     assertThat(backtest(url).err()).contains("not trusted", "--ca-file");
-    assertThat(backtest(url, "--ca-file", certificate).out()).contains("not-tested").doesNotContain("did-not-fire");
+    assertThat(backtest(url, "--ca-file", certificate).out())
+        .contains("not-tested")
+        .doesNotContain("did-not-fire");
   }
 
   private String metrics() {
     int scrape = scrapes.incrementAndGet();
-    StringBuilder page = new StringBuilder("errors_total " + Math.max(4, Math.min(scrape, 8)) + "\n");
+    StringBuilder page =
+        new StringBuilder("errors_total " + Math.max(4, Math.min(scrape, 8)) + "\n");
     for (int queue = 0; queue < 30; queue++) {
       boolean isDeep = queue < 2 && scrape > 2 + queue && scrape < 11;
       page.append("depth{queue=\"" + queue + "\"} " + (isDeep ? 9 : 0) + "\n");
@@ -124,7 +146,11 @@ class BacktestPrometheusTest {
     assertThat(answer.exitCode()).as(answer.err()).isZero();
     assertThat(answer.out() + answer.err()).doesNotContain("s3cret");
     List<Long> evaluations = times(query("heartbeat[2m]", to).at("/data/result/0"));
-    long oneEvaluation = IntStream.range(1, evaluations.size()).mapToLong(i -> evaluations.get(i) - evaluations.get(i - 1)).max().orElseThrow();
+    long oneEvaluation =
+        IntStream.range(1, evaluations.size())
+            .mapToLong(i -> evaluations.get(i) - evaluations.get(i - 1))
+            .max()
+            .orElseThrow();
     evaluations.add(1000 * Long.parseLong(to));
     JsonNode rules = JSON.readTree(answer.out()).get("rules");
     assertThat(rules).hasSize(7);
@@ -132,13 +158,24 @@ class BacktestPrometheusTest {
       String name = rule.get("name").asText();
       Map<JsonNode, TimeRanges> actual = new HashMap<>();
       for (JsonNode firing : rule.get("firings")) {
-        actual.merge(firing.get("labels"), TimeRanges.of(new TimeRange(millis(firing.get("from")), millis(firing.get("to")))), TimeRanges::union);
+        actual.merge(
+            firing.get("labels"),
+            TimeRanges.of(new TimeRange(millis(firing.get("from")), millis(firing.get("to")))),
+            TimeRanges::union);
       }
-      JsonNode alerts = query("ALERTS{alertstate='firing',alertname='" + name + "'}[2m]", to).at("/data/result");
+      JsonNode alerts =
+          query("ALERTS{alertstate='firing',alertname='" + name + "'}[2m]", to).at("/data/result");
       assertThat(alerts).as(name).isNotEmpty().hasSize(actual.size());
       for (JsonNode alert : alerts) {
-        TimeRanges expected = new TimeRanges(times(alert).stream().map(at -> new TimeRange(at, evaluations.get(evaluations.indexOf(at) + 1))).toList());
-        TimeRanges found = actual.getOrDefault(((ObjectNode) alert.get("metric")).remove(List.of("__name__", "alertstate")), TimeRanges.NONE);
+        TimeRanges expected =
+            new TimeRanges(
+                times(alert).stream()
+                    .map(at -> new TimeRange(at, evaluations.get(evaluations.indexOf(at) + 1)))
+                    .toList());
+        TimeRanges found =
+            actual.getOrDefault(
+                ((ObjectNode) alert.get("metric")).remove(List.of("__name__", "alertstate")),
+                TimeRanges.NONE);
         assertThat(expected.minus(found).union(found.minus(expected)).list())
             .as("%s: server %s, backtest %s", name, expected, found)
             .allMatch(difference -> difference.millis() <= oneEvaluation);
@@ -157,15 +194,30 @@ class BacktestPrometheusTest {
   }
 
   private JsonNode query(String query, String time) throws Exception {
-    URI uri = URI.create("http://" + address + "/prom/api/v1/query?time=" + time + "&query=" + URLEncoder.encode(query, UTF_8));
+    URI uri =
+        URI.create(
+            "http://"
+                + address
+                + "/prom/api/v1/query?time="
+                + time
+                + "&query="
+                + URLEncoder.encode(query, UTF_8));
     String credentials = Base64.getEncoder().encodeToString("ann:s3cret".getBytes(UTF_8));
-    HttpRequest request = HttpRequest.newBuilder(uri).header("Authorization", "Basic " + credentials).build();
+    HttpRequest request =
+        HttpRequest.newBuilder(uri).header("Authorization", "Basic " + credentials).build();
     return JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
   }
 
   private Terminal.Answer backtest(String url, String... options) {
-    Stream<String> command = Stream.of("backtest", folder.resolve("rules.yml").toString(), "--format=json", "--prometheus", url);
-    return new Terminal(Wiring.runner()).type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    Stream<String> command =
+        Stream.of(
+            "backtest",
+            folder.resolve("rules.yml").toString(),
+            "--format=json",
+            "--prometheus",
+            url);
+    return new Terminal(Wiring.runner())
+        .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   private void start(String config, String webConfig) throws Exception {
@@ -186,7 +238,11 @@ class BacktestPrometheusTest {
             .start();
     prometheus = process;
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-    Poll.until(() -> !process.isAlive() || (Files.readString(log).contains("Server is ready") && ADDRESS.matcher(Files.readString(log)).find()));
+    Poll.until(
+        () ->
+            !process.isAlive()
+                || (Files.readString(log).contains("Server is ready")
+                    && ADDRESS.matcher(Files.readString(log)).find()));
     Matcher listening = ADDRESS.matcher(Files.readString(log));
     assertThat(process.isAlive() && listening.find()).as(Files.readString(log)).isTrue();
     address = listening.group(1);

@@ -1,8 +1,12 @@
 package dev.skew.serve.history;
 
+import static dev.skew.serve.history.ScriptedServer.EMPTY;
+import static dev.skew.serve.history.ScriptedServer.reply;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.sun.net.httpserver.HttpHandler;
 import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.serve.history.ScriptedServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,10 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static dev.skew.serve.history.ScriptedServer.EMPTY;
-import static dev.skew.serve.history.ScriptedServer.reply;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class PrometheusClientTest {
   private static final TimeRange HOUR = new TimeRange(0, 3_599_999);
@@ -33,18 +33,22 @@ class PrometheusClientTest {
   }
 
   private PrometheusClient client() {
-    Endpoint endpoint = new Endpoint("http://ann:s3cr%2Ft@" + server.address() + "/prom/api/v1/?dedup=true");
-    return new PrometheusClient(new HttpTransport(endpoint, timeout, null), 3, (millis, reason) -> waits.add(millis));
+    Endpoint endpoint =
+        new Endpoint("http://ann:s3cr%2Ft@" + server.address() + "/prom/api/v1/?dedup=true");
+    return new PrometheusClient(
+        new HttpTransport(endpoint, timeout, null), 3, (millis, reason) -> waits.add(millis));
   }
 
   @Test
   void retriesBackOffAndHonorRetryAfter() {
-    server.enqueue(reply(502, ""), reply(503, ""), reply(429, "rate limit exceeded", "Retry-After", "7"));
+    server.enqueue(
+        reply(502, ""), reply(503, ""), reply(429, "rate limit exceeded", "Retry-After", "7"));
 
     client().samples("x", HOUR);
 
     assertThat(waits).containsExactly(500L, 1000L, 7000L);
-    assertThat(server.requests().get(3).getRequestURI().toString()).startsWith("/prom/api/v1/query?dedup=true&query=x");
+    assertThat(server.requests().get(3).getRequestURI().toString())
+        .startsWith("/prom/api/v1/query?dedup=true&query=x");
   }
 
   @Test
@@ -63,7 +67,10 @@ class PrometheusClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       401 | bad password s3cr/t                    | check the credentials
       400 | Basic YW5uOnMzY3IvdA==                 | Basic <secret>
       404 | not found                              | path prefix
@@ -76,16 +83,22 @@ class PrometheusClientTest {
   void permanentFailuresAreExplainedWithoutCredentials(int status, String body, String message) {
     server.enqueue(reply(status, body));
 
-    assertThatThrownBy(() -> client().samples("x", HOUR)).hasMessageContaining(message).hasMessageNotContaining("s3cr");
+    assertThatThrownBy(() -> client().samples("x", HOUR))
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("s3cr");
     assertThat(waits).isEmpty();
   }
 
   @Test
   void redirectsStayWithinTheOrigin() throws IOException {
     try (ScriptedServer other = new ScriptedServer(reply(200, EMPTY))) {
-      server.enqueue(reply(307, "", "Location", "/moved"), reply(302, "", "Location", "http://" + other.address() + "/login?state=abc"));
+      server.enqueue(
+          reply(307, "", "Location", "/moved"),
+          reply(302, "", "Location", "http://" + other.address() + "/login?state=abc"));
 
-      assertThatThrownBy(client()::checkAccess).hasMessageContaining("another origin").hasMessageNotContaining("abc");
+      assertThatThrownBy(client()::checkAccess)
+          .hasMessageContaining("another origin")
+          .hasMessageNotContaining("abc");
       assertThat(server.requests()).hasSize(2);
       assertThat(other.requests()).isEmpty();
     }
@@ -111,7 +124,8 @@ class PrometheusClientTest {
 
     new QuerySplitter(client()).samples("x", HOUR, (part, response) -> parts.add(part));
 
-    assertThat(parts).containsExactly(new TimeRange(0, 1_799_999), new TimeRange(1_800_000, 3_599_999));
+    assertThat(parts)
+        .containsExactly(new TimeRange(0, 1_799_999), new TimeRange(1_800_000, 3_599_999));
   }
 
   @Test
@@ -138,6 +152,7 @@ class PrometheusClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"ann:p@ss", "ann:p/s#s?", "ann@example.com:100%", "token"})
   void specialCharactersInAPasswordStayOutOfTheDisplayedUrl(String credentials) {
-    assertThat(new Endpoint("https://" + credentials + "@localhost:9090/p?key=1")).hasToString("https://localhost:9090/p");
+    assertThat(new Endpoint("https://" + credentials + "@localhost:9090/p?key=1"))
+        .hasToString("https://localhost:9090/p");
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.serve.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -12,11 +14,11 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A loopback server that gives scripted replies, followed by a default one. */
 public final class ScriptedServer implements AutoCloseable {
-  public static final String EMPTY = "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[]}}";
+  public static final String EMPTY =
+      "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[]}}";
 
   private final HttpServer server;
   private final Queue<HttpHandler> script = new ConcurrentLinkedQueue<>();
@@ -24,10 +26,12 @@ public final class ScriptedServer implements AutoCloseable {
 
   public ScriptedServer(HttpHandler otherwise) throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", exchange -> {
-      requests.add(exchange);
-      Objects.requireNonNullElse(script.poll(), otherwise).handle(exchange);
-    });
+    server.createContext(
+        "/",
+        exchange -> {
+          requests.add(exchange);
+          Objects.requireNonNullElse(script.poll(), otherwise).handle(exchange);
+        });
     server.start();
   }
 
