@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import java.util.Comparator;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
 import java.util.ArrayList;
@@ -10,8 +11,27 @@ import java.util.List;
  * between, somebody is woken once.
  *
  * @param untilMillis {@link Long#MAX_VALUE} where it outlasts the run
+ * @param activeMillis when its condition became true
  */
-public record Alarm(long fromMillis, long untilMillis) {
+public record Alarm(long fromMillis, long untilMillis, long activeMillis) {
+
+  /** Joins alarms that overlap or touch. */
+  static List<Alarm> merged(List<Alarm> alarms) {
+    List<Alarm> merged = new ArrayList<>();
+    for (Alarm each : alarms.stream().sorted(Comparator.comparingLong(Alarm::fromMillis)).toList()) {
+      int last = merged.size() - 1;
+      if (last >= 0 && merged.get(last).untilMillis >= each.fromMillis) {
+        merged.set(last, merged.get(last).until(Math.max(merged.get(last).untilMillis, each.untilMillis)));
+      } else {
+        merged.add(each);
+      }
+    }
+    return List.copyOf(merged);
+  }
+
+  private Alarm until(long millis) {
+    return new Alarm(fromMillis, millis, activeMillis);
+  }
 
   boolean isOnAt(long atMillis) {
     return fromMillis <= atMillis && atMillis < untilMillis;
@@ -29,13 +49,11 @@ public record Alarm(long fromMillis, long untilMillis) {
       long at = each.atMillis() - startMillis;
       int last = alarms.size() - 1;
       if (each.to() == AlertState.FIRING && firing++ == 0) {
-        boolean goesOn = last >= 0 && alarms.get(last).untilMillis == at;
-        long from = goesOn ? alarms.remove(last).fromMillis : at;
-        alarms.add(new Alarm(from, Long.MAX_VALUE));
+        alarms.add(new Alarm(at, Long.MAX_VALUE, each.activeAtMillis() - startMillis));
       } else if (each.from() == AlertState.FIRING && --firing == 0) {
-        alarms.set(last, new Alarm(alarms.get(last).fromMillis, at));
+        alarms.set(last, alarms.get(last).until(at));
       }
     }
-    return alarms.isEmpty() ? List.of() : List.copyOf(alarms);
+    return merged(alarms);
   }
 }

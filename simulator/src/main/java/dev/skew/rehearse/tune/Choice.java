@@ -1,6 +1,5 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.tune.Score.Found;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +18,6 @@ import java.util.TreeSet;
  */
 public record Choice(List<Tried> tried, List<Tried> front, Optional<Tried> best) {
 
-  /** What is sooner by less is not worth a threshold nearer to the noise, or a shorter hold. */
-  private static final double LITTLE_SECONDS = 60;
-
   /** A version and what became of it. */
   public record Tried(Version version, Score score) {
 
@@ -37,23 +33,23 @@ public record Choice(List<Tried> tried, List<Tried> front, Optional<Tried> best)
       return score.blindSeconds();
     }
 
-    private int inVain() {
-      return score.inVain();
+    private double inVain() {
+      return score.noise().stream().mapToDouble(each -> each.firings() / each.weeks()).sum();
     }
   }
 
   /**
-   * Chooses.
+   * Finds the front.
    *
    * @param tried the rule as it is first
    */
-  static Choice of(List<Tried> tried) {
+  static Choice of(List<Tried> tried, Optional<Tried> best) {
     List<Tried> front = new ArrayList<>();
     for (Tried each :
         tried.stream()
             .sorted(
                 Comparator.comparingDouble(Tried::blind)
-                    .thenComparingInt(Tried::inVain)
+                    .thenComparingDouble(Tried::inVain)
                     .thenComparingInt(other -> other.version().steps()))
             .toList()) {
       if (each.score().findsAnything()
@@ -61,12 +57,12 @@ public record Choice(List<Tried> tried, List<Tried> front, Optional<Tried> best)
         front.add(each);
       }
     }
-    return new Choice(tried, front, best(tried));
+    return new Choice(tried, front, best);
   }
 
   /** How long the faults that any version finds go unnoticed with this one, on average. */
   public double unnoticedSeconds(Tried version) {
-    Set<FaultClass> findable = findable();
+    Set<NamedFault> findable = findable();
     return version.score().found().entrySet().stream()
         .filter(each -> findable.contains(each.getKey()))
         .map(Map.Entry::getValue)
@@ -75,8 +71,8 @@ public record Choice(List<Tried> tried, List<Tried> front, Optional<Tried> best)
         .orElse(0);
   }
 
-  private Set<FaultClass> findable() {
-    Set<FaultClass> findable = new TreeSet<>();
+  private Set<NamedFault> findable() {
+    Set<NamedFault> findable = new TreeSet<>();
     for (Tried each : tried) {
       each.score()
           .found()
@@ -104,26 +100,5 @@ public record Choice(List<Tried> tried, List<Tried> front, Optional<Tried> best)
               }
             });
     return distinct;
-  }
-
-  /**
-   * Of the versions that are worse in nothing the calmest, and of these the quickest; where several
-   * are about as quick, the one that changes least.
-   */
-  private static Optional<Tried> best(List<Tried> tried) {
-    Tried present = tried.get(0);
-    List<Tried> better =
-        tried.stream()
-            .filter(each -> each.score().findsAnything() && each.isNoWorseThan(present))
-            .toList();
-    int calmest = better.stream().mapToInt(Tried::inVain).min().orElse(0);
-    List<Tried> calm = better.stream().filter(each -> each.inVain() == calmest).toList();
-    double quickest = calm.stream().mapToDouble(Tried::blind).min().orElse(0);
-    return calm.stream()
-        .filter(each -> each.blind() <= quickest + LITTLE_SECONDS)
-        .min(
-            Comparator.<Tried>comparingInt(each -> each.version().steps())
-                .thenComparingDouble(Tried::blind))
-        .filter(each -> each.version().steps() > 0);
   }
 }

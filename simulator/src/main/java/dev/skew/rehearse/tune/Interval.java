@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import java.util.List;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /** An estimate with its 95 % confidence interval. */
@@ -20,6 +21,22 @@ public record Interval(double value, double low, double high) {
     double low = count == 0 ? 0 : (centre - half) / (1 + spread);
     double high = count == total ? 1 : (centre + half) / (1 + spread);
     return new Interval(share, low, high);
+  }
+
+  /**
+   * The sum of independent estimates, by the method of variance estimates recovery. Without any,
+   * there is no upper limit.
+   */
+  static Interval sum(List<Interval> parts) {
+    double value = 0;
+    double below = 0;
+    double above = parts.isEmpty() ? Double.POSITIVE_INFINITY : 0;
+    for (Interval each : parts) {
+      value += each.value;
+      below = StrictMath.hypot(below, each.value - each.low);
+      above = StrictMath.hypot(above, each.high - each.value);
+    }
+    return new Interval(value, value - below, value + above);
   }
 
   /** How often something comes in a unit of time: exact, by Garwood, for independent events. */

@@ -1,25 +1,63 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.FaultClass;
+import java.util.Map;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What became of one future, in milliseconds from its beginning.
  *
- * @param fault that alone was there; empty where nothing went wrong
+ * @param trial empty for history
  * @param lastedMillis how long it was lived through
  * @param isWhole whether no broken promise ended it early
  * @param presences of the fault; none where the run ended before it
  * @param heard what each rule book made of it, in their order
+ * @param defect why a routine run is not evidence of normal operation
  */
 public record Outcome(
-    long seed,
-    Optional<FaultClass> fault,
+ Optional<Trial> trial,
     long lastedMillis,
     boolean isWhole,
     List<Presence> presences,
-    List<Heard> heard) {
+    List<Heard> heard, Optional<String> defect) {
+
+  /** Pairs a fault run with the idle run that is identical up to the fault. */
+  record Key(String scenario, long seed) {}
+
+  Key key() {
+    return new Key(scenario(), trial.map(Trial::seed).orElse(0L));
+  }
+
+  static Map<Key, Outcome> idleRuns(List<Outcome> outcomes) {
+    Map<Key, Outcome> idle = new HashMap<>();
+    outcomes.stream().filter(Outcome::isIdle).forEach(each -> idle.put(each.key(), each));
+    return idle;
+  }
+
+  String scenario() {
+    return trial.map(each -> each.scenario().name()).orElse("");
+  }
+
+  Optional<NamedFault> fault() {
+    return trial.flatMap(Trial::fault);
+  }
+
+  Optional<Trial.Event> event() {
+    return trial.flatMap(Trial::event);
+  }
+
+  boolean isIdle() {
+    return trial.isPresent() && trial.get().isIdle();
+  }
+
+  /** The {@link Noise#event} responsible for a condition that starts at this time. */
+  String sourceAt(long atMillis) {
+    return event()
+        .filter(each -> atMillis >= each.fromMillis())
+        .map(Trial.Event::label)
+        .orElse(trial.isEmpty() ? Noise.HISTORY : Noise.IDLE);
+  }
 
   /**
    * A fault, with what it leaves behind.
@@ -48,15 +86,18 @@ public record Outcome(
   /**
    * What a rule book made of a future.
    *
-   * @param alarms of each version of each rule; of the first one alone where a rule must be
-   *     evaluated step by step
-   * @param readings of each rule as it is
+   * @param rules one per alerting rule
    * @param pages that went out, in the order of time
    */
-  record Heard(List<List<List<Alarm>>> alarms, List<Reading> readings, List<Woken> pages) {}
+  record Heard(List<Observation> rules, List<Woken> pages) {}
 
-  /** Somebody was told that something is wrong. */
-  record Woken(String receiver, long atMillis) {}
+  /**
+   * The first notification of an alert to a receiver.
+   *
+   * @param rule the index of the alert's rule
+   * @param activeMillis when its condition became true
+   */
+  record Woken(String receiver, long atMillis, int rule, long activeMillis, long firedMillis, boolean isPaging) {}
 
   /** Whether an alarm that begins now is about the fault. */
   boolean isSeenAt(long atMillis) {

@@ -19,48 +19,37 @@ import java.util.TreeSet;
 /**
  * How near a rule came to firing.
  *
- * @param missing selectors of which there was no series
  * @param worst the value that came nearest to its threshold, or went farthest beyond it; NaN where
  *     there was none
  * @param pendingMillis for how long its condition was true at a stretch
  * @param isCutOff whether it was still true when a run ended
  */
-record Reading(List<String> missing, double worst, long pendingMillis, boolean isCutOff) {
+record Reading(double worst, long pendingMillis, boolean isCutOff) {
 
-  Reading {
-    missing = List.copyOf(missing);
-  }
+  static final Reading NONE = new Reading(Double.NaN, 0, false);
 
-  static Reading of(
-      Rule.Alerting rule,
-      List<AlertTransition> transitions,
-      RuleSetup setup,
-      long startMillis,
-      long endMillis,
-      long stepMillis) {
-    TreeSet<String> missing = new TreeSet<>();
-    collectMissing(rule.expression(), setup, startMillis, endMillis, missing);
-    double worst =
-        Threshold.in(rule.expression())
-            .map(each -> worst(each, setup, startMillis, endMillis, stepMillis))
-            .orElse(Double.NaN);
+  /** Few enough for the limits of a range query. */
+  private static final int STEPS_PER_QUERY = 2_000;
+
+  static Reading of(Candidates rule, List<AlertTransition> transitions, RuleEvaluator.Input input) {
+    long endMillis = input.endMillis();
+    long step = rule.group().intervalMillis();
+    double worst = Double.NaN;
+    if (rule.threshold().isPresent()) {
+      Threshold threshold = rule.threshold().get();
+      long phase = input.setup().phases().phaseMillis(rule.group());
+      long first = input.eventMillis() + Math.floorMod(phase - input.eventMillis(), step);
+      for (long from = first; from <= endMillis; from += STEPS_PER_QUERY * step) {
+        long to = Math.min(endMillis, from + (STEPS_PER_QUERY - 1) * step);
+        worst = threshold.worse(worst, worst(threshold, input.setup(), from, to, step));
+      }
+    }
     Map<Object, Long> since = new HashMap<>();
     long longest = longestPending(transitions, since);
     for (long began : since.values()) {
       longest = Math.max(longest, endMillis - began);
     }
-    return new Reading(List.copyOf(missing), worst, longest, !since.isEmpty());
-  }
-
-  private static void collectMissing(
-      Expr expression, RuleSetup setup, long startMillis, long endMillis, TreeSet<String> into) {
-    if (expression instanceof VectorSelector selector
-        && setup.source().select(selector.allMatchers(), startMillis, endMillis).isEmpty()) {
-      into.add(PromqlEngine.format(selector));
-    }
-    expression
-        .children()
-        .forEach(each -> collectMissing(each, setup, startMillis, endMillis, into));
+    return new Reading(worst, longest, !since.isEmpty());
   }
 
   private static double worst(
@@ -98,16 +87,14 @@ record Reading(List<String> missing, double worst, long pendingMillis, boolean i
 
   /** Of several runs. */
   static Reading worstOf(List<Reading> readings, Optional<Threshold> threshold) {
-    List<String> missing = new ArrayList<>(readings.get(0).missing);
     double worst = Double.NaN;
     long pending = 0;
     boolean isCutOff = false;
     for (Reading each : readings) {
-      missing.retainAll(each.missing);
       worst = threshold.isEmpty() ? worst : threshold.get().worse(worst, each.worst);
       pending = Math.max(pending, each.pendingMillis);
       isCutOff |= each.isCutOff;
     }
-    return new Reading(missing, worst, pending, isCutOff);
+    return new Reading(worst, pending, isCutOff);
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.tune;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.observe.alert.Rule;
@@ -12,25 +14,22 @@ import java.util.IdentityHashMap;
 import java.util.List;
 
 /**
- * Rules that are judged together, and what might stand in their places.
+ * Rules that are judged together.
  *
  * @param routing who hears of their alerts
  * @param alerts the alerting rules, in the order of the groups
- * @param versions of each of them, itself first
  */
 public record RuleBook(
     List<RuleGroup> groups,
     Routing routing,
-    List<Rule.Alerting> alerts,
-    List<List<Version>> versions) {
+    List<Rule.Alerting> alerts) {
 
-  /** Each is evaluated with some sixty settings in every future. */
-  private static final int MOST_ALERTS = 200;
+  /** Includes rules that cannot be exercised; {@link Tuner} has a lower limit for the others. */
+  private static final int MOST_ALERTS = 5_000;
 
   public RuleBook {
     groups = List.copyOf(groups);
     alerts = List.copyOf(alerts);
-    versions = versions.stream().map(List::copyOf).toList();
   }
 
   /**
@@ -49,7 +48,7 @@ public record RuleBook(
           1,
           1,
           "",
-          "%,d alerting rules exceed the limit of %d; split the file"
+          "%,d alerting rules exceed the limit of %,d; split the file"
               .formatted(alerts, MOST_ALERTS));
     }
     problems.throwIfAny();
@@ -66,34 +65,12 @@ public record RuleBook(
         }
       }
     }
-    return new RuleBook(
-        groups,
-        routing,
-        alerts,
-        alerts.stream().map(each -> List.of(new Version(each, 0))).toList());
-  }
-
-  /** The same with other thresholds and holds beside each rule. */
-  public RuleBook swept() {
-    return with(alerts.stream().map(Version::of).toList());
-  }
-
-  RuleBook with(List<List<Version>> others) {
-    return new RuleBook(groups, routing, alerts, others);
-  }
-
-  /** What is evaluated in the place of each rule, by identity: two may be equal. */
-  IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> alternatives() {
-    IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> others = new IdentityHashMap<>();
-    for (int i = 0; i < alerts.size(); i++) {
-      others.put(alerts.get(i), versions.get(i).stream().skip(1).map(Version::rule).toList());
-    }
-    return others;
+    return new RuleBook(groups, routing, alerts);
   }
 
   /** A name for each alert by which people can tell it from others of its name. */
   List<String> names() {
-    List<String> names = new ArrayList<>();
+    Set<String> names = new LinkedHashSet<>();
     for (Rule.Alerting alert : alerts) {
       boolean isOnly =
           alerts.stream().filter(each -> each.name().equals(alert.name())).count() == 1;
@@ -106,16 +83,6 @@ public record RuleBook(
       }
       names.add(unique);
     }
-    return names;
-  }
-
-  /** The pace of each rule. */
-  long intervalMillis(int alert) {
-    Rule.Alerting rule = alerts.get(alert);
-    return groups.stream()
-        .filter(group -> group.rules().stream().anyMatch(each -> each == rule))
-        .mapToLong(RuleGroup::intervalMillis)
-        .findFirst()
-        .orElseThrow();
+    return List.copyOf(names);
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.ledger.Estimate;
 import dev.skew.rehearse.tune.Outcome.Presence;
 import java.util.ArrayList;
@@ -20,26 +19,38 @@ import org.jspecify.annotations.Nullable;
  * @param right alarms that began while the fault, or what it left, was there
  * @param inVain all others
  * @param inVainOnQuiet those of futures in which nothing went wrong
- * @param quietMillis how long these lasted together
+ * @param noise the same by source
  * @param isAlwaysOn whether most of them ended with an alarm on: it comes by itself, and stays
  * @param resetSeconds from the end of a fault to that of its alarm, where one was left; ascending
  */
 public record Score(
-    Map<FaultClass, Found> found,
+    Map<NamedFault, Found> found,
     int right,
     int inVain,
     int inVainOnQuiet,
-    long quietMillis,
+    List<Noise> noise,
     boolean isAlwaysOn,
     List<Double> resetSeconds) {
-
-  private static final double MILLIS_PER_WEEK = 7 * 86_400_000.0;
 
   /** Who raises alarms: a rule, or somebody who is woken by several. */
   @FunctionalInterface
   interface Voice {
 
     List<Alarm> in(Outcome outcome);
+
+    /** For how long the run had the series to raise these alarms. */
+    default long observedMillis(Outcome outcome) {
+      return outcome.lastedMillis();
+    }
+
+    /** The alarms that began during the fault and were not firing in the idle run of that seed. */
+    default List<Alarm> causedIn(Outcome outcome, @Nullable Outcome idle) {
+      List<Alarm> anyway = idle == null ? List.of() : in(idle);
+      return in(outcome).stream()
+          .filter(alarm -> outcome.isSeenAt(alarm.fromMillis()))
+          .filter(alarm -> anyway.stream().noneMatch(each -> each.isOnAt(alarm.fromMillis())))
+          .toList();
+    }
   }
 
   /**
@@ -84,18 +95,12 @@ public record Score(
    * @param outcomes with faults, each with its quiet twin, and quiet ones
    */
   static Score of(List<Outcome> outcomes, List<Voice> voices) {
-    Map<Long, Outcome> twins = new HashMap<>();
-    for (Outcome each : outcomes) {
-      if (each.fault().isEmpty()) {
-        twins.put(each.seed(), each);
-      }
-    }
-    Map<FaultClass, Tally> tallies = new TreeMap<>();
+    Map<Outcome.Key, Outcome> twins = Outcome.idleRuns(outcomes);
+    Map<NamedFault, Tally> tallies = new TreeMap<>();
     List<Double> resets = new ArrayList<>();
     int right = 0;
     int inVain = 0;
     int onQuiet = 0;
-    long quiet = 0;
     int quietRuns = 0;
     int onAtEnd = 0;
     for (Outcome outcome : outcomes) {
@@ -103,12 +108,11 @@ public record Score(
       if (outcome.fault().isEmpty()) {
         inVain += alarms.size();
         onQuiet += alarms.size();
-        quiet += outcome.lastedMillis();
-        quietRuns++;
+        quietRuns += voices.stream().anyMatch(each -> each.observedMillis(outcome) > 0) ? 1 : 0;
         onAtEnd += alarms.stream().anyMatch(Alarm::isLasting) ? 1 : 0;
         continue;
       }
-      List<Alarm> caused = caused(outcome, twins.get(outcome.seed()), voices);
+      List<Alarm> caused = caused(outcome, twins.get(outcome.key()), voices);
       right += caused.size();
       inVain += alarms.size() - caused.size();
       Tally tally = tallies.computeIfAbsent(outcome.fault().get(), key -> new Tally());
@@ -117,22 +121,14 @@ public record Score(
         reset(presence, caused).ifPresent(resets::add);
       }
     }
-    Map<FaultClass, Found> found = new TreeMap<>();
+    Map<NamedFault, Found> found = new TreeMap<>();
     tallies.forEach((fault, tally) -> found.put(fault, tally.found()));
-    return new Score(found, right, inVain, onQuiet, quiet, 2 * onAtEnd > quietRuns, sorted(resets));
+    return new Score(found, right, inVain, onQuiet, Noise.of(outcomes, voices), 2 * onAtEnd > quietRuns, sorted(resets));
   }
 
   private static List<Alarm> caused(Outcome outcome, @Nullable Outcome twin, List<Voice> voices) {
     List<Alarm> caused = new ArrayList<>();
-    for (Voice voice : voices) {
-      List<Alarm> anyway = twin == null ? List.of() : voice.in(twin);
-      for (Alarm alarm : voice.in(outcome)) {
-        long from = alarm.fromMillis();
-        if (outcome.isSeenAt(from) && anyway.stream().noneMatch(each -> each.isOnAt(from))) {
-          caused.add(alarm);
-        }
-      }
-    }
+    voices.forEach(voice -> caused.addAll(voice.causedIn(outcome, twin)));
     caused.sort(Comparator.comparingLong(Alarm::fromMillis));
     return caused;
   }
@@ -187,9 +183,9 @@ public record Score(
     return Interval.ofShare(right, right + inVain);
   }
 
-  /** Alarms of a week in which nothing goes wrong. */
+  /** Alarms in a week without faults, with routine events at their weekly rates. */
   public Interval falseAlarmsPerWeek() {
-    return Interval.ofRate(inVainOnQuiet, quietMillis / MILLIS_PER_WEEK);
+    return Noise.total(noise);
   }
 
   /** Seconds for which a fault is to be seen and nobody knows, of all kinds of faults together. */
@@ -197,12 +193,29 @@ public record Score(
     return found.values().stream().mapToDouble(Found::meanBlindSeconds).sum();
   }
 
+  double blindSeconds(NamedFault fault) {
+    Found one = found.get(fault);
+    return one == null ? 0 : one.meanBlindSeconds();
+  }
+
+  /** How often a fault was detected. */
+  int times(NamedFault fault) {
+    Found one = found.get(fault);
+    return one == null ? 0 : one.times();
+  }
+
+  /** Whether a fault was detected more often than not. */
+  boolean usuallyDetects(NamedFault fault) {
+    Found one = found.get(fault);
+    return one != null && 2 * one.times() > one.of();
+  }
+
   /**
    * How many seconds longer each kind of fault goes unnoticed than by other alarms in the same
    * futures, seed by seed; without kinds that one future had.
    */
-  Map<FaultClass, Estimate> longerBlindThan(Score other) {
-    Map<FaultClass, Estimate> longer = new TreeMap<>();
+  Map<NamedFault, Estimate> longerBlindThan(Score other) {
+    Map<NamedFault, Estimate> longer = new TreeMap<>();
     found.forEach(
         (fault, here) -> {
           Found there = other.found.get(fault);

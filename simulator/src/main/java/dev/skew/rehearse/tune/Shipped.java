@@ -1,131 +1,94 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
-import dev.skew.observe.pager.Routing;
-import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.rehearse.drill.FaultClass;
-import dev.skew.rehearse.tune.Score.Found;
-import dev.skew.rehearse.tune.Score.Voice;
-import dev.skew.rehearse.tune.Tuning.Addition;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.Comparator;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.tune.Tuning.Addition;
+import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Candidates.Setting;
 
 /**
- * The rules that come with the program. They listen as well, so that a file which does not find a
- * fault can be told of a rule that does.
+ * Suggests built-in rules for faults that the user's rules miss.
  *
- * @param files where each alert stands
+ * @param book the built-in rules of the model in use
+ * @param rules their results in the same runs as the user's rules
  */
-record Shipped(RuleBook book, List<String> files) {
+record Shipped(RuleBook book, List<RuleRuns> rules, RuleBook users) {
 
   private static final double LITTLE_SECONDS = 60;
 
-  static Shipped read() {
-    List<RuleGroup> groups = new ArrayList<>();
-    List<String> files = new ArrayList<>();
-    for (RulePack pack : RulePack.standardPacks()) {
-      for (RuleGroup group : pack.groups()) {
-        groups.add(group);
-        group.rules().stream()
-            .filter(Rule.Alerting.class::isInstance)
-            .forEach(rule -> files.add(pack.fileName()));
-      }
-    }
-    return new Shipped(RuleBook.of(groups, Routing.usual()), files);
+  private record Option(Addition addition, Score selection) {}
+
+  /** For each fault, a rule that detects it soon and is silent on routine events, if there is one. */
+  Map<NamedFault, Addition> additionsFor(List<NamedFault> faults) {
+    List<Option> options = rules.stream().flatMap(each -> option(each).stream()).toList();
+    Map<NamedFault, Addition> additions = new TreeMap<>();
+    faults.forEach(fault -> best(fault, options).ifPresent(each -> additions.put(fault, each)));
+    return additions;
   }
 
-  /**
-   * For each fault that is missed more often than found, a rule that finds it soon and is calm
-   * else, where there is one.
-   *
-   * @param whole what the judged rules find together
-   * @param voices of the shipped rules
-   * @param known outcomes by which to choose
-   * @param fresh others, by which the choice has to prove itself
-   */
-  Map<FaultClass, Addition> forWhatIsMissed(
-      Score whole, List<Voice> voices, List<Outcome> known, List<Outcome> fresh) {
-    List<Score> scores = voices.stream().map(voice -> Score.of(known, List.of(voice))).toList();
-    Map<FaultClass, Addition> additions = new TreeMap<>();
-    whole
-        .found()
-        .forEach(
-            (fault, found) -> {
-              if (2 * found.times() < found.of()) {
-                best(fault, scores)
-                    .map(
-                        i ->
-                            new Addition(
-                                files.get(i),
-                                book.alerts().get(i),
-                                recordings(book.alerts().get(i).expression()),
-                                Score.of(fresh, List.of(voices.get(i)))))
-                    .filter(each -> each.isCalmAndFinds(fault))
-                    .ifPresent(each -> additions.put(fault, each));
-              }
-            });
-    return additions;
+  /** A built-in rule, with a longer {@code for} if routine events require one. */
+  private Optional<Option> option(RuleRuns rule) {
+    List<Rule.Recording> reads = new ArrayList<>(recordings(rule.rule().expression()));
+    List<Rule> present = users.groups().stream().flatMap(each -> each.rules().stream()).toList();
+    reads.removeIf(read -> present.stream().anyMatch(each -> each.name().equals(read.name()) && each.expression().equals(read.expression())));
+    if (present.stream().anyMatch(each -> collides(each, rule.rule(), reads))) {
+      return Optional.empty();
+    }
+    BenignEvidence evidence = new BenignEvidence(rule);
+    Candidates candidates = rule.candidates();
+    return candidates.settings().stream()
+        .filter(each -> each.forMillis() >= rule.rule().forMillis() && evidence.hasMargin(each))
+        .min(Comparator.comparingLong(Setting::forMillis))
+        .map(
+            setting ->
+                new Option(
+                    new Addition(candidates.group().file(), candidates.version(setting).rule(), reads, rule.half(true).score(setting)),
+                    rule.half(false).score(setting)));
+  }
+
+  /** Whether adding an alert and its recording rules would duplicate the output of a user's rule. */
+  private static boolean collides(Rule present, Rule.Alerting alert, List<Rule.Recording> reads) {
+    return present instanceof Rule.Alerting other
+        ? other.name().equals(alert.name()) && Severity.label(other).equals(Severity.label(alert))
+        : reads.stream().anyMatch(each -> each.name().equals(present.name()));
   }
 
   /** What an expression reads that other shipped rules write, and what those read before it. */
   private List<Rule.Recording> recordings(Expr expression) {
-    Set<Rule.Recording> all = new LinkedHashSet<>();
-    if (expression instanceof VectorSelector selector) {
-      for (RuleGroup group : book.groups()) {
-        for (Rule rule : group.rules()) {
-          if (rule instanceof Rule.Recording recording
-              && recording.name().equals(selector.metric())) {
-            all.addAll(recordings(recording.expression()));
-            all.add(recording);
-          }
-        }
-      }
-    }
-    expression.children().forEach(each -> all.addAll(recordings(each)));
-    return List.copyOf(all);
+    List<Rule> read = new SelectorCoverage(book.groups(), List.of()).dependencies(expression);
+    return book.groups().stream()
+        .flatMap(group -> group.rules().stream())
+        .filter(each -> each instanceof Rule.Recording && read.contains(each))
+        .map(Rule.Recording.class::cast)
+        .toList();
   }
 
   /**
    * Of the rules that find a fault about as soon as any, the one that other faults raise least: its
    * name says most of what is wrong.
    */
-  private static Optional<Integer> best(FaultClass fault, List<Score> scores) {
-    List<Integer> calm =
-        IntStream.range(0, scores.size())
-            .filter(i -> scores.get(i).inVainOnQuiet() == 0)
-            .filter(i -> timesFound(fault, scores.get(i)) > 0)
-            .boxed()
+  private static Optional<Addition> best(NamedFault fault, List<Option> options) {
+    List<Option> detecting =
+        options.stream()
+            .filter(each -> each.selection.usuallyDetects(fault) && each.addition.score().usuallyDetects(fault))
             .toList();
-    double soonest =
-        calm.stream().mapToDouble(i -> blindSeconds(fault, scores.get(i))).min().orElse(0);
-    return calm.stream()
-        .filter(i -> blindSeconds(fault, scores.get(i)) <= soonest + LITTLE_SECONDS)
+    double soonest = detecting.stream().mapToDouble(each -> each.selection.blindSeconds(fault)).min().orElse(0);
+    return detecting.stream()
+        .filter(each -> each.selection.blindSeconds(fault) <= soonest + LITTLE_SECONDS)
         .min(
-            Comparator.<Integer>comparingInt(i -> timesOthersFound(fault, scores.get(i)))
-                .thenComparingDouble(i -> blindSeconds(fault, scores.get(i))));
+            Comparator.<Option>comparingInt(each -> timesOthersFound(fault, each.selection))
+                .thenComparingDouble(each -> each.selection.blindSeconds(fault)))
+        .map(Option::addition);
   }
 
-  private static int timesFound(FaultClass fault, Score score) {
-    Found found = score.found().get(fault);
-    return found == null ? 0 : found.times();
-  }
-
-  private static int timesOthersFound(FaultClass fault, Score score) {
-    return score.found().values().stream().mapToInt(Found::times).sum() - timesFound(fault, score);
-  }
-
-  private static double blindSeconds(FaultClass fault, Score score) {
-    Found found = score.found().get(fault);
-    return found == null ? Double.MAX_VALUE : found.meanBlindSeconds();
+  private static int timesOthersFound(NamedFault fault, Score score) {
+    return score.found().values().stream().mapToInt(Found::times).sum() - score.times(fault);
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.Gap;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.world.fault.Quantities;
@@ -13,8 +15,13 @@ import java.util.Optional;
  *
  * @param isTested whether the scenario could have made it fire; a rule that it could not says
  *     nothing by its silence
+ * @param missing the raw selectors that match nothing, if they keep the rule from being exercised
  */
-public record Silence(boolean isTested, String reason) {
+public record Silence(boolean isTested, String reason, List<String> missing) {
+
+  public Silence(boolean isTested, String reason) {
+    this(isTested, reason, List.of());
+  }
 
   /** What is farther from a threshold than this part of the larger of both was never near it. */
   private static final double NEAR = 0.5;
@@ -24,13 +31,28 @@ public record Silence(boolean isTested, String reason) {
     return (isTested ? "never fired: " : "not tested: ") + reason;
   }
 
+  static Silence of(RuleRuns runs) {
+    List<Outcome> faulty = runs.outcomes().stream().filter(each -> each.fault().isPresent()).toList();
+    if (!runs.isSimulated()) {
+      RuleCoverage coverage = runs.coverage();
+      return new Silence(
+          false,
+          runs.untested().orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
+          coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList());
+    }
+    return of(
+        runs.rule(),
+        faulty.stream().map(each -> runs.in(each).reading()).toList(),
+        runs.outcomes().stream().filter(Outcome::isIdle).map(each -> runs.in(each).reading()).toList());
+  }
+
   /**
    * Tells why.
    *
    * @param faulty its readings where something was wrong
    * @param quiet its readings where nothing was
    */
-  static Silence of(Rule.Alerting rule, List<Reading> faulty, List<Reading> quiet) {
+  private static Silence of(Rule.Alerting rule, List<Reading> faulty, List<Reading> quiet) {
     Optional<Threshold> threshold = Threshold.in(rule.expression());
     Reading worst = Reading.worstOf(faulty, threshold);
     if (worst.pendingMillis() > 0) {
@@ -40,9 +62,6 @@ public record Silence(boolean isTested, String reason) {
           ? new Silence(
               false, "still pending after %s when the run ended (for: %s)".formatted(held, hold))
           : new Silence(true, "pending for at most %s (for: %s)".formatted(held, hold));
-    }
-    if (!worst.missing().isEmpty()) {
-      return new Silence(false, "no series match " + String.join(" or ", worst.missing()));
     }
     if (threshold.isPresent() && !Double.isFinite(threshold.get().value())) {
       return new Silence(true, "no value can be " + condition(threshold.get()));
@@ -64,7 +83,7 @@ public record Silence(boolean isTested, String reason) {
   }
 
   private static String condition(Threshold threshold) {
-    return threshold.comparison().operator().symbol() + " " + number(threshold.value());
+    return threshold.symbol() + " " + number(threshold.value());
   }
 
   private static boolean isNear(Threshold threshold, double value) {
@@ -72,7 +91,7 @@ public record Silence(boolean isTested, String reason) {
     return value != 0 && distance <= NEAR * Math.max(Math.abs(value), Math.abs(threshold.value()));
   }
 
-  private static String number(double value) {
+  static String number(double value) {
     return Double.isFinite(value)
         ? Quantities.number(new BigDecimal(value).round(new MathContext(3)).doubleValue())
         : Double.toString(value);

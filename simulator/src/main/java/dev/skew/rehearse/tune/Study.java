@@ -1,217 +1,205 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.FaultClass;
-import dev.skew.rehearse.tune.Choice.Tried;
-import dev.skew.rehearse.tune.Outcome.Heard;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.function.Function;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.tune.Tuning.Seeds;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.Advice;
+import dev.skew.rehearse.tune.Tuning.Mistake;
+import dev.skew.rehearse.tune.Tuning.Delivery;
+import dev.skew.rehearse.tune.Tuning.Routine;
 import dev.skew.rehearse.tune.Outcome.Presence;
 import dev.skew.rehearse.tune.Outcome.Woken;
 import dev.skew.rehearse.tune.Score.Voice;
-import dev.skew.rehearse.tune.Tuning.Advice;
 import dev.skew.rehearse.tune.Tuning.Comparison;
-import dev.skew.rehearse.tune.Tuning.Mistake;
-import dev.skew.rehearse.tune.Tuning.OfRule;
-import dev.skew.rehearse.tune.Tuning.Seeds;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
-/**
- * Collects outcomes, in the order of the seeds, and makes a {@link Tuning} of them. Better settings
- * are chosen on one half of the seeds and have to prove themselves on the other, which has no part
- * in the choice.
- */
-public final class Study {
+/** Turns the outcomes of all runs into a {@link Tuning}. */
+final class Study {
 
+  /** The index of the rules under test in {@link Outcome#heard}. */
+  static final int TUNED = 0;
+
+  static final int BUILT_IN = 1;
+  private static final int OLD = 2;
+
+  private final List<RuleEvaluator> books;
   private final RuleBook book;
-  private final Optional<RuleBook> old;
-  private final Shipped shipped = Shipped.read();
-  private final List<Outcome> outcomes = new ArrayList<>();
-  private List<Choice> choices = List.of();
-  private int chosenOn;
+  private final List<String> names;
+  private final List<Outcome> simulated;
+  private final List<Outcome> outcomes;
+  private final List<Outcome> discarded;
+  private final List<RuleRuns> rules;
 
-  /**
-   * Before the first outcome.
-   *
-   * @param old an earlier version of the same rules, to compare with
-   */
-  public Study(RuleBook book, Optional<RuleBook> old) {
-    this.book = book;
-    this.old = old;
+  /** Takes the rules under test, the built-in rules and, optionally, rules to compare with. */
+  Study(List<RuleEvaluator> books, List<Outcome> all) {
+    this.books = books;
+    this.book = books.get(TUNED).book();
+    this.names = book.names();
+    this.simulated = all.stream().filter(each -> each.trial().isPresent()).toList();
+    this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
+    this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
+    this.rules = rules(TUNED);
   }
 
-  /** What the next outcomes have to hear: all settings first, and then those that were chosen. */
-  public List<RuleBook> books() {
-    List<RuleBook> books = new ArrayList<>();
-    books.add(choices.isEmpty() ? book.swept() : book.with(chosen()));
-    books.add(shipped.book());
-    old.ifPresent(books::add);
-    return books;
+  private List<RuleRuns> rules(int index) {
+    return RuleRuns.of(books.get(index), index, outcomes);
   }
 
-  private List<List<Version>> chosen() {
-    return choices.stream()
-        .map(
-            choice -> {
-              List<Version> versions = new ArrayList<>(List.of(choice.tried().get(0).version()));
-              choice.best().map(Tried::version).ifPresent(versions::add);
-              return versions;
-            })
-        .toList();
-  }
-
-  public void add(Outcome outcome) {
-    outcomes.add(outcome);
-  }
-
-  /** Chooses the best setting of each rule by what was added so far. */
-  public void choose() {
-    chosenOn = outcomes.size();
-    List<List<Version>> versions = book.swept().versions();
-    choices =
-        IntStream.range(0, versions.size())
-            .mapToObj(rule -> choice(rule, versions.get(rule)))
-            .toList();
-  }
-
-  private Choice choice(int rule, List<Version> versions) {
-    int heard = outcomes.get(0).heard().get(0).alarms().get(rule).size();
-    List<Tried> tried =
-        IntStream.range(0, heard)
-            .mapToObj(i -> new Tried(versions.get(i), Score.of(outcomes, List.of(voice(rule, i)))))
-            .toList();
-    return Choice.of(tried);
-  }
-
-  private static Voice voice(int rule, int version) {
-    return outcome -> outcome.heard().get(0).alarms().get(rule).get(version);
-  }
-
-  /** All rules of a book as they are. */
-  private static List<Voice> voices(int place, RuleBook book) {
-    return IntStream.range(0, book.alerts().size())
-        .<Voice>mapToObj(rule -> outcome -> outcome.heard().get(place).alarms().get(rule).get(0))
-        .toList();
-  }
-
-  /** Everything, once all outcomes are there. */
-  public Tuning tuning(String scenario, Seeds seeds) {
-    Score whole = Score.of(outcomes, voices(0, book));
-    List<OfRule> rules =
-        IntStream.range(0, choices.size())
-            .mapToObj(rule -> ofRule(rule, choices.get(rule)))
-            .toList();
+  Tuning tuning(String scenario, Seeds seeds) {
+    Score whole = Score.of(outcomes, RuleRuns.voices(rules));
+    List<OfRule> results = results();
     return new Tuning(
         scenario,
         seeds,
-        outcomes.size(),
+        simulated.size(),
         (int) outcomes.stream().filter(each -> !each.isWhole()).count(),
-        outcomes.stream().mapToLong(Outcome::lastedMillis).sum(),
+        simulated.stream().mapToLong(Outcome::lastedMillis).sum(),
         whole,
-        firstBy(rules),
-        rules,
-        shipped.forWhatIsMissed(
-            whole,
-            voices(1, shipped.book()),
-            outcomes.subList(0, chosenOn),
-            outcomes.subList(chosenOn, outcomes.size())),
+        firstBy(results),
+        results,
+        new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book).additionsFor(Tuning.undetected(whole, results)),
         told(page -> true),
         receivers(),
-        old.map(each -> Score.of(outcomes, voices(2, each)))
-            .map(each -> new Comparison(each, whole.longerBlindThan(each))),
-        mistakes());
+        comparison(whole),
+        mistakes(),
+        told(Woken::isPaging),
+        baseline(),
+        notes(whole));
+  }
+
+  private Optional<Comparison> comparison(Score whole) {
+    if (books.size() <= OLD) {
+      return Optional.empty();
+    }
+    Score old = Score.of(outcomes, RuleRuns.voices(rules(OLD)));
+    return Optional.of(new Comparison(old, whole.longerBlindThan(old)));
+  }
+
+  private List<OfRule> results() {
+    List<RuleAdvisor> advisors = rules.stream().map(RuleAdvisor::new).toList();
+    List<List<Advice>> options = advisors.stream().map(each -> each.options(advisors, discarded)).toList();
+    List<Optional<Advice>> chosen = Tiers.choose(book.alerts(), options);
+    List<OfRule> results = new ArrayList<>();
+    for (int i = 0; i < rules.size(); i++) {
+      RuleAdvisor advisor = advisors.get(i);
+      if (chosen.get(i).isEmpty() && !options.get(i).isEmpty()) {
+        advisor.note("not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
+      }
+      inFaultRuns(i, Observation::deliveryWarnings).forEach(advisor::note);
+      results.add(advisor.result(names.get(i), chosen.get(i), delivery(i, advisor)));
+    }
+    return results;
+  }
+
+  private String tiersOf(int rule) {
+    return IntStream.range(0, names.size())
+        .filter(i -> i != rule && Tiers.areTiers(book.alerts().get(i), book.alerts().get(rule)))
+        .mapToObj(names::get)
+        .collect(Collectors.joining(", "));
+  }
+
+  private Delivery delivery(int rule, RuleAdvisor advisor) {
+    Score told = told(page -> page.rule() == rule);
+    Score fired = rules.get(rule).score();
+    boolean isLost = fired.found().keySet().stream().anyMatch(each -> told.times(each) < fired.times(each));
+    List<Undelivered> problems = isLost ? inFaultRuns(rule, Observation::deliveryProblems) : List.of();
+    if (isLost && problems.isEmpty()) {
+      advisor.note("in some runs, the alert or the fault ended before a notification was sent");
+    }
+    return new Delivery(told, told(page -> page.rule() == rule && page.isPaging()), problems);
+  }
+
+  private <T> List<T> inFaultRuns(int rule, Function<Observation, List<T>> field) {
+    return outcomes.stream()
+        .filter(each -> each.fault().isPresent())
+        .flatMap(each -> field.apply(rules.get(rule).in(each)).stream())
+        .distinct()
+        .toList();
+  }
+
+  private List<Routine> baseline() {
+    Map<List<String>, Routine> routines = new LinkedHashMap<>();
+    for (Outcome outcome : outcomes) {
+      outcome
+          .event()
+          .ifPresent(
+              event ->
+                  routines.merge(
+                      List.of(outcome.scenario(), event.label()),
+                      new Routine(outcome.scenario(), event.label(), event.perWeek(), 1),
+                      (one, other) -> new Routine(one.scenario(), one.event(), one.perWeek(), one.runs() + 1)));
+    }
+    return List.copyOf(routines.values());
+  }
+
+  private List<String> notes(Score whole) {
+    Set<String> notes = new LinkedHashSet<>();
+    for (Outcome each : discarded) {
+      notes.add("%s: discarded a %s run because %s".formatted(each.scenario(), each.sourceAt(Long.MAX_VALUE), each.defect().orElseThrow()));
+    }
+    if (!simulated.isEmpty() && outcomes.stream().allMatch(each -> each.isIdle() || each.fault().isPresent())) {
+      notes.add("no routine events were run, so false positives are underestimated and no rule is tightened");
+    }
+    whole.found().forEach(
+        (fault, found) -> {
+          if (found.of() == 0) {
+            notes.add(fault.label() + " was never injected: its command was refused, or the run ended first");
+          }
+        });
+    return List.copyOf(notes);
   }
 
   private List<Mistake> mistakes() {
     List<Mistake> mistakes = new ArrayList<>();
-    List<Voice> voices = voices(0, book);
-    for (int i = 0; i < outcomes.size(); i++) {
-      Outcome outcome = outcomes.get(i);
-      if (outcome.fault().isEmpty()) {
-        inVain(outcome, voices).ifPresent(mistakes::add);
+    List<Voice> voices = RuleRuns.voices(rules);
+    Map<Outcome.Key, Outcome> idle = Outcome.idleRuns(outcomes);
+    for (Outcome outcome : outcomes) {
+      Trial trial = outcome.trial().orElse(null);
+      if (trial == null) {
         continue;
       }
-      // A quiet twin stands behind the future with the fault.
-      for (Presence each : Score.missed(outcome, outcomes.get(i + 1), voices)) {
-        long until = each.seenUntil(outcome.lastedMillis());
-        mistakes.add(
-            new Mistake(outcome.seed(), outcome.fault(), each.beganMillis(), until, List.of()));
+      if (outcome.fault().isEmpty()) {
+        falsePositive(trial, outcome).ifPresent(mistakes::add);
+      }
+      for (Presence each : Score.missed(outcome, idle.get(outcome.key()), voices)) {
+        mistakes.add(new Mistake(trial, each.beganMillis(), each.seenUntil(outcome.lastedMillis()), List.of()));
       }
     }
     return mistakes;
   }
 
-  /** What fired in a future in which nothing went wrong. */
-  private Optional<Mistake> inVain(Outcome quiet, List<Voice> voices) {
-    List<String> names = new ArrayList<>();
-    List<Alarm> alarms = new ArrayList<>();
-    for (int rule = 0; rule < voices.size(); rule++) {
-      List<Alarm> heard = voices.get(rule).in(quiet);
-      if (!heard.isEmpty()) {
-        names.add(book.names().get(rule));
-        alarms.addAll(heard);
-      }
-    }
-    return alarms.stream()
+  private Optional<Mistake> falsePositive(Trial trial, Outcome outcome) {
+    List<RuleRuns> fired =
+        rules.stream()
+            .filter(each -> !each.in(outcome).alarms().isEmpty() && !Expressions.isHeartbeat(each.rule()))
+            .toList();
+    return fired.stream()
+        .flatMap(each -> each.in(outcome).alarms().stream())
         .min(Comparator.comparingLong(Alarm::fromMillis))
         .map(
             first ->
                 new Mistake(
-                    quiet.seed(),
-                    Optional.empty(),
+                    trial,
                     first.fromMillis(),
-                    Math.min(first.untilMillis(), quiet.lastedMillis()),
-                    names));
+                    Math.min(first.untilMillis(), outcome.lastedMillis()),
+                    fired.stream().map(each -> names.get(each.index())).toList()));
   }
 
-  private OfRule ofRule(int rule, Choice choice) {
-    List<Outcome> fresh = outcomes.subList(chosenOn, outcomes.size());
-    Optional<Advice> advice =
-        choice
-            .best()
-            .map(
-                best ->
-                    new Advice(
-                        best.version(),
-                        Score.of(fresh, List.of(voice(rule, 0))),
-                        Score.of(fresh, List.of(voice(rule, 1)))))
-            .filter(Advice::holds)
-            .filter(each -> each.before().findsAnything() || helps(rule, fresh));
-    Score score = Score.of(outcomes, List.of(voice(rule, 0)));
-    return new OfRule(
-        book.names().get(rule),
-        book.alerts().get(rule),
-        score,
-        score.isSilent() ? Optional.of(silence(rule)) : Optional.empty(),
-        choice,
-        advice);
-  }
-
-  /** Whether the other setting of a rule tells anybody sooner than all rules as they are. */
-  private boolean helps(int rule, List<Outcome> futures) {
-    List<Voice> present = voices(0, book);
-    List<Voice> more = new ArrayList<>(present);
-    more.add(voice(rule, 1));
-    return Score.of(futures, more).blindSeconds() < Score.of(futures, present).blindSeconds();
-  }
-
-  private Silence silence(int rule) {
-    List<Reading> faulty = new ArrayList<>();
-    List<Reading> quiet = new ArrayList<>();
-    for (Outcome each : outcomes) {
-      (each.fault().isPresent() ? faulty : quiet).add(each.heard().get(0).readings().get(rule));
-    }
-    return Silence.of(book.alerts().get(rule), faulty, quiet);
-  }
-
-  private static Map<FaultClass, String> firstBy(List<OfRule> rules) {
-    Map<FaultClass, String> names = new TreeMap<>();
-    Map<FaultClass, Double> least = new TreeMap<>();
+  private static Map<NamedFault, String> firstBy(List<OfRule> rules) {
+    Map<NamedFault, String> names = new TreeMap<>();
+    Map<NamedFault, Double> least = new TreeMap<>();
     for (OfRule rule : rules) {
       rule.score()
           .found()
@@ -228,26 +216,16 @@ public final class Study {
   }
 
   private Map<String, Score> receivers() {
-    TreeSet<String> names = new TreeSet<>();
-    for (Outcome outcome : outcomes) {
-      Heard heard = outcome.heard().get(0);
-      heard.pages().forEach(page -> names.add(page.receiver()));
-    }
     Map<String, Score> scores = new TreeMap<>();
-    for (String name : names) {
-      scores.put(name, told(page -> page.receiver().equals(name)));
+    for (Outcome outcome : outcomes) {
+      for (Woken each : outcome.heard().get(TUNED).pages()) {
+        scores.computeIfAbsent(each.receiver(), name -> told(page -> page.receiver().equals(name)));
+      }
     }
     return scores;
   }
 
-  /** A page is an alarm of a moment. */
-  private Score told(Predicate<Woken> whose) {
-    Voice woken =
-        outcome ->
-            outcome.heard().get(0).pages().stream()
-                .filter(whose)
-                .map(page -> new Alarm(page.atMillis(), page.atMillis() + 1))
-                .toList();
-    return Score.of(outcomes, List.of(woken));
+  private Score told(Predicate<Woken> filter) {
+    return Score.of(outcomes, List.of(new NotificationVoice(filter)));
   }
 }

@@ -1,5 +1,8 @@
 package dev.skew.rehearse.tune;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
@@ -9,8 +12,8 @@ import dev.skew.observe.promql.Expr.Unary;
 import java.util.Optional;
 
 /**
- * The number that an expression is compared with, as it stands in the syntax tree: the first one,
- * where several conditions are joined.
+ * The number that an expression is compared with, as it stands in the syntax tree. Guards, such as
+ * the right side of {@code unless} or {@code and on () traffic > 0}, have no threshold.
  *
  * @param comparison that leaves out what is on the right side of the number
  * @param isLast whether the number stands behind the operator
@@ -25,7 +28,10 @@ record Threshold(Binary comparison, boolean isLast, double value) {
       return Optional.empty();
     }
     if (binary.operator().isSet()) {
-      return in(binary.left()).or(() -> in(binary.right()));
+      return inSet(binary);
+    }
+    if (isLabelJoin(binary)) {
+      return in(binary.left());
     }
     if (!binary.operator().isComparison() || binary.isBool()) {
       return Optional.empty();
@@ -35,12 +41,63 @@ record Threshold(Binary comparison, boolean isLast, double value) {
         .or(() -> number(binary.left()).map(value -> new Threshold(binary, false, value)));
   }
 
+  private static Optional<Threshold> inSet(Binary set) {
+    Optional<Threshold> left = in(set.left());
+    Optional<Threshold> right = in(set.right());
+    if (set.operator() == BinaryOperator.OR) {
+      return left.filter(Threshold::isGradual).or(() -> right.filter(Threshold::isGradual)).or(() -> left).or(() -> right);
+    }
+    if (set.operator() == BinaryOperator.UNLESS) {
+      return left;
+    }
+    boolean isGlobalGuard = set.matching().isOn() && set.matching().labels().isEmpty();
+    boolean isLeftGuard =
+        left.map(each -> each.isGuardOf(right)).orElse(!Expressions.compares(set.left()));
+    return isLeftGuard && !isGlobalGuard ? right.filter(Threshold::isGradual).or(() -> left) : left;
+  }
+
+  /** Whether this only requires a live target, or traffic for the ratio or latency that follows. */
+  private boolean isGuardOf(Optional<Threshold> other) {
+    if (comparison.operator() == BinaryOperator.EQUAL) {
+      return value == 1;
+    }
+    return isUpper()
+        && !Expressions.isRatioOrQuantile(measured())
+        && other.filter(each -> Expressions.isRatioOrQuantile(each.measured())).isPresent();
+  }
+
+  /** As in {@code (x > 5) * on (instance) group_left (nodename) node_uname_info}. */
+  private static boolean isLabelJoin(Binary binary) {
+    return binary.operator() == BinaryOperator.MULTIPLY && binary.matching().many() == Expr.Matching.Many.LEFT;
+  }
+
+  /** Removes the rounding error of arithmetic on decimal constants. */
+  static double rounded(double value) {
+    return Double.isFinite(value) ? new BigDecimal(value).round(new MathContext(12)).doubleValue() : value;
+  }
+
+  private static Optional<Double> calculate(BinaryOperator operator, double left, double right) {
+    return switch (operator) {
+      case ADD -> Optional.of(left + right);
+      case SUBTRACT -> Optional.of(left - right);
+      case MULTIPLY -> Optional.of(left * right);
+      case DIVIDE -> Optional.of(left / right);
+      case POWER -> Optional.of(StrictMath.pow(left, right));
+      default -> Optional.empty();
+    };
+  }
+
   private static Optional<Double> number(Expr expression) {
     if (expression instanceof Parens parens) {
       return number(parens.inner());
     }
     if (expression instanceof Unary unary) {
       return number(unary.operand()).map(value -> unary.isNegative() ? -value : value);
+    }
+    if (expression instanceof Binary binary) {
+      return number(binary.left())
+          .flatMap(left -> number(binary.right()).flatMap(right -> calculate(binary.operator(), left, right)))
+          .map(Threshold::rounded);
     }
     return expression instanceof NumberLiteral literal
         ? Optional.of(literal.value())
@@ -59,6 +116,22 @@ record Threshold(Binary comparison, boolean isLast, double value) {
         == (operator == BinaryOperator.GREATER || operator == BinaryOperator.GREATER_OR_EQUAL);
   }
 
+  /** The operator as it reads with the number on the right. */
+  String symbol() {
+    String symbol = comparison.operator().symbol();
+    return isLast ? symbol : isUpper() ? symbol.replace('<', '>') : symbol.replace('>', '<');
+  }
+
+  /** The threshold in a form in which {@code > 3} equals {@code >= 4} for a count. */
+  double firingValue() {
+    return isCount() && !symbol().contains("=") ? value + (isUpper() ? 1 : -1) : value;
+  }
+
+  /** Whether only whole numbers make sense. */
+  boolean isCount() {
+    return Expressions.countsEvents(measured()) || (value == Math.rint(value) && !Expressions.isFractional(measured()));
+  }
+
   /** The one of two values that is nearer to it, or farther beyond; NaN is no value. */
   double worse(double one, double other) {
     if (Double.isNaN(one) || Double.isNaN(other)) {
@@ -72,7 +145,7 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     BinaryOperator operator = comparison.operator();
     return operator != BinaryOperator.EQUAL
         && operator != BinaryOperator.NOT_EQUAL
-        && value != 0
+        && (value != 0 || (isUpper() && Expressions.countsEvents(measured())))
         && Double.isFinite(value);
   }
 
@@ -84,17 +157,42 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     if (!(expression instanceof Binary binary)) {
       return expression;
     }
-    boolean isHere = binary.equals(comparison);
-    if (!isHere && !binary.operator().isSet()) {
-      return binary;
+    Expr left = binary.left();
+    Expr right = binary.right();
+    if (binary.operator().isSet() || isLabelJoin(binary)) {
+      left = replacedIn(left, other);
+      right = binary.operator() == BinaryOperator.UNLESS ? right : replacedIn(right, other);
+    } else if (in(binary).filter(this::isSameLimit).isPresent()) {
+      left = isLast ? left : constant(left, other);
+      right = isLast ? constant(right, other) : right;
     }
-    Expr number = new NumberLiteral(other, binary.span());
-    return new Binary(
-        binary.operator(),
-        isHere ? (isLast ? binary.left() : number) : replacedIn(binary.left(), other),
-        isHere ? (isLast ? number : binary.right()) : replacedIn(binary.right(), other),
-        binary.isBool(),
-        binary.matching(),
-        binary.span());
+    return new Binary(binary.operator(), left, right, binary.isBool(), binary.matching(), binary.span());
+  }
+
+  /** The windows of a multiwindow alert share one threshold, and change together. */
+  private boolean isSameLimit(Threshold other) {
+    return value == other.value
+        && isLast == other.isLast
+        && comparison.operator() == other.comparison.operator()
+        && withoutWindows().equals(other.withoutWindows());
+  }
+
+  private String withoutWindows() {
+    return PromqlEngine.format(measured()).replaceAll("\\d+[smhdw]|\\s", "");
+  }
+
+  /** Changes only the first factor of a product, such as the burn rate in {@code 14.4 * 0.001}. */
+  private static Expr constant(Expr written, double value) {
+    if (written instanceof Parens parens) {
+      Expr inner = constant(parens.inner(), value);
+      return inner instanceof Binary ? new Parens(inner, parens.span()) : inner;
+    }
+    if (written instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
+      double factor = rounded(value / number(product.right()).orElseThrow());
+      if (Double.isFinite(factor) && BigDecimal.valueOf(factor).stripTrailingZeros().precision() <= 6) {
+        return new Binary(product.operator(), constant(product.left(), factor), product.right(), false, product.matching(), product.span());
+      }
+    }
+    return new NumberLiteral(value, written.span());
   }
 }

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.alert.Rule;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.ledger.Estimate;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +22,9 @@ import java.util.Optional;
  * @param receivers who is told, by the name of the receiver
  * @param against another version of the file, over the same futures
  * @param mistakes to be looked at, in the order of the seeds
+ * @param paged the notifications that page someone
+ * @param baseline the routine events that were run
+ * @param notes caveats about the result as a whole
  */
 public record Tuning(
     String scenario,
@@ -30,29 +33,42 @@ public record Tuning(
     int cutShort,
     long virtualMillis,
     Score whole,
-    Map<FaultClass, String> firstBy,
+    Map<NamedFault, String> firstBy,
     List<OfRule> rules,
-    Map<FaultClass, Addition> additions,
+    Map<NamedFault, Addition> additions,
     Score told,
     Map<String, Score> receivers,
     Optional<Comparison> against,
-    List<Mistake> mistakes) {
+    List<Mistake> mistakes, Score paged, List<Routine> baseline, List<String> notes) {
+
+  /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */
+  public record Routine(String scenario, String event, double perWeek, int runs) {}
+
+  /**
+   * The notifications of one rule.
+   *
+   * @param told those to any receiver
+   * @param paged those that page someone
+   * @param problems why an alert that detected a fault reached no receiver
+   */
+  public record Delivery(Score told, Score paged, List<Undelivered> problems) {}
 
   /** Faults that the rules miss more often than not, and for which there is no other rule. */
-  public List<FaultClass> missed() {
+  public List<NamedFault> missed() {
+    return undetected(whole, rules).stream().filter(fault -> !additions.containsKey(fault)).toList();
+  }
+
+  /** Faults that the rules miss more often than not, even with the recommended settings. */
+  static List<NamedFault> undetected(Score whole, List<OfRule> rules) {
     return whole.found().entrySet().stream()
         .filter(each -> 2 * each.getValue().times() < each.getValue().of())
         .map(Map.Entry::getKey)
-        .filter(fault -> !additions.containsKey(fault))
         .filter(fault -> rules.stream().noneMatch(rule -> isFoundByAdvice(rule, fault)))
         .toList();
   }
 
-  private static boolean isFoundByAdvice(OfRule rule, FaultClass fault) {
-    return rule.advice()
-        .map(advice -> advice.after().found().get(fault))
-        .filter(found -> found.times() > 0)
-        .isPresent();
+  private static boolean isFoundByAdvice(OfRule rule, NamedFault fault) {
+    return rule.advice().filter(advice -> advice.after().usuallyDetects(fault)).isPresent();
   }
 
   /**
@@ -75,6 +91,9 @@ public record Tuning(
    * @param silence why it never fired; empty where it did
    * @param choice what the sweep over its settings has shown
    * @param advice what to write instead; empty where nothing is better, or was not on fresh seeds
+   * @param bounds the benign events that came nearest to its current threshold and {@code for}
+   * @param notes why it was left unchanged, and caveats
+   * @param gaps its selectors that match nothing in any run, in words
    */
   public record OfRule(
       String name,
@@ -82,26 +101,45 @@ public record Tuning(
       Score score,
       Optional<Silence> silence,
       Choice choice,
-      Optional<Advice> advice) {}
+      Optional<Advice> advice, List<Bound> bounds, List<String> notes, Delivery delivery, List<String> gaps) {
+
+    /** Whether it fires by design. It then counts neither as a detection nor as noise. */
+    public boolean isHeartbeat() {
+      return Expressions.isHeartbeat(rule);
+    }
+  }
 
   /**
    * A future in which the rules did not do what they are for.
    *
-   * @param fault that they missed; empty where they fired for nothing
+   * @param trial the run that reproduces it
    * @param fromMillis when that began, counted from the start of the run
    * @param untilMillis when it was over, or the run
    * @param alarms rules that fired for nothing
    */
   public record Mistake(
-      long seed,
-      Optional<FaultClass> fault,
+Trial trial,
       long fromMillis,
       long untilMillis,
       List<String> alarms) {
 
+    public long seed() {
+      return trial.seed();
+    }
+
+    /** The missed fault; empty for a false positive. */
+    public Optional<NamedFault> fault() {
+      return trial.fault();
+    }
+
+    /** The routine event of the run, if any. */
+    public Optional<String> event() {
+      return trial.event().map(Trial.Event::label);
+    }
+
     /** What it is, in a few words. */
     public String what() {
-      return fault.map(each -> "missed " + each.label()).orElse("false positive");
+      return fault().map(each -> "missed " + each.label()).orElse("false positive");
     }
   }
 
@@ -110,18 +148,15 @@ public record Tuning(
    *
    * @param before the rule as it is, over seeds that had no part in the choice
    * @param after the other one, over the same seeds
+   * @param bounds the benign events that limit the new setting
    */
-  public record Advice(Version version, Score before, Score after) {
+  public record Advice(Version version, Score before, Score after, List<Bound> bounds) {
 
-    /** Whether it is worse in nothing, and better by more than chance explains. */
-    boolean holds() {
-      boolean isQuicker =
-          after.longerBlindThan(before).values().stream().anyMatch(each -> each.high() < 0);
-      boolean isCalmer = after.falseAlarmsPerWeek().high() < before.falseAlarmsPerWeek().value();
-      return after.findsAnything()
-          && after.blindSeconds() <= before.blindSeconds()
+    /** Whether it is worse in nothing, and faster by more than chance explains. */
+    boolean isSignificantlyFaster() {
+      return after.blindSeconds() <= before.blindSeconds()
           && after.inVain() <= before.inVain()
-          && (isQuicker || isCalmer);
+          && after.longerBlindThan(before).values().stream().anyMatch(each -> each.high() < 0);
     }
   }
 
@@ -135,14 +170,8 @@ public record Tuning(
   public record Addition(String file, Rule.Alerting rule, List<Rule.Recording> reads, Score score) {
 
     /** How it finds the fault that it is for. */
-    public Score.Found of(FaultClass fault) {
+    public Score.Found of(NamedFault fault) {
       return Optional.ofNullable(score.found().get(fault)).orElseThrow();
-    }
-
-    /** Whether it is silent where nothing is wrong, and finds a fault more often than not. */
-    boolean isCalmAndFinds(FaultClass fault) {
-      Score.Found found = score.found().get(fault);
-      return found != null && 2 * found.times() > found.of() && score.inVainOnQuiet() == 0;
     }
   }
 
@@ -153,5 +182,5 @@ public record Tuning(
    * @param blindSeconds how much longer each fault goes unnoticed with the new one, seed by seed;
    *     without those that two seeds had not
    */
-  public record Comparison(Score old, Map<FaultClass, Estimate> blindSeconds) {}
+  public record Comparison(Score old, Map<NamedFault, Estimate> blindSeconds) {}
 }

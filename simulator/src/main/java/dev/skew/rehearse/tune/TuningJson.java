@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.ledger.Estimate;
 import dev.skew.rehearse.tune.Choice.Tried;
 import dev.skew.rehearse.tune.Score.Found;
@@ -43,7 +42,7 @@ public final class TuningJson {
     number("virtualSeconds", tuning.virtualMillis() / 1000.0);
     score("all", tuning.whole());
     json.writeObjectFieldStart("firstBy");
-    for (Map.Entry<FaultClass, String> each : tuning.firstBy().entrySet()) {
+    for (Map.Entry<NamedFault, String> each : tuning.firstBy().entrySet()) {
       json.writeStringField(each.getKey().label(), each.getValue());
     }
     json.writeEndObject();
@@ -53,7 +52,7 @@ public final class TuningJson {
     }
     json.writeEndArray();
     json.writeObjectFieldStart("additions");
-    for (Map.Entry<FaultClass, Addition> each : tuning.additions().entrySet()) {
+    for (Map.Entry<NamedFault, Addition> each : tuning.additions().entrySet()) {
       json.writeObjectFieldStart(each.getKey().label());
       json.writeStringField("file", each.getValue().file());
       json.writeStringField("name", each.getValue().rule().name());
@@ -96,7 +95,7 @@ public final class TuningJson {
     for (Mistake each : mistakes) {
       json.writeStartObject();
       json.writeNumberField("seed", each.seed());
-      json.writeStringField("fault", each.fault().map(FaultClass::label).orElse(null));
+      json.writeStringField("fault", each.fault().map(NamedFault::label).orElse(null));
       number("fromSeconds", each.fromMillis() / 1000.0);
       number("untilSeconds", each.untilMillis() / 1000.0);
       json.writeArrayFieldStart("alarms");

@@ -4,7 +4,6 @@ import static dev.skew.rehearse.review.HtmlPage.escaped;
 
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.tune.Score.Found;
@@ -154,7 +153,7 @@ public final class TuningPage {
         .append("</p>\n");
   }
 
-  private void compared(FaultClass fault, Found found, @Nullable Found before) {
+  private void compared(NamedFault fault, Found found, @Nullable Found before) {
     if (before != null && found.times() + before.times() > 0) {
       row(
           fault.label(),
@@ -165,7 +164,7 @@ public final class TuningPage {
     }
   }
 
-  private void additions(Map<FaultClass, Addition> additions) {
+  private void additions(Map<NamedFault, Addition> additions) {
     if (additions.isEmpty()) {
       return;
     }

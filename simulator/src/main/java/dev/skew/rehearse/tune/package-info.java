@@ -1,11 +1,9 @@
 /**
- * Alert rules judged by many futures of a scenario: whom they would have woken, when, and in vain.
+ * Evaluates alert rules against simulated faults, routine events and history.
  *
- * <p>A {@link dev.skew.rehearse.tune.Rehearsal} lives through one future, with one fault or with
- * none, and asks afterwards what the rules of each {@link dev.skew.rehearse.tune.RuleBook} would
- * have done; a {@link dev.skew.rehearse.tune.Tuning} makes scores and advice of all {@link
- * dev.skew.rehearse.tune.Outcome}s. Values in, values out: this package must not import {@code
- * serve}, read files or print, and starts no threads.
+ * <p>A {@link dev.skew.rehearse.tune.Tuner} plans {@link dev.skew.rehearse.tune.Trial}s and turns
+ * their outcomes into the scores and recommendations of a {@link dev.skew.rehearse.tune.Tuning}.
+ * This package must not import {@code serve}, read files, print or start threads.
  */
 @NullMarked
 package dev.skew.rehearse.tune;

@@ -5,10 +5,11 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.tune.BetterFile;
 import dev.skew.rehearse.tune.Outcome;
-import dev.skew.rehearse.tune.Rehearsal;
+import dev.skew.rehearse.tune.Experiment;
+import dev.skew.rehearse.tune.Trial;
 import dev.skew.rehearse.tune.Requirement;
 import dev.skew.rehearse.tune.RuleBook;
-import dev.skew.rehearse.tune.Study;
+import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.rehearse.tune.Tuning.Seeds;
 import dev.skew.rehearse.tune.TuningPage;
@@ -159,22 +160,24 @@ final class TuneCommand implements Callable<Integer> {
         against == null
             ? Optional.empty()
             : Optional.of(book(read(against, InputFiles.ruleText(against)), whoIsTold));
-    Rehearsal rehearsal =
-        new Rehearsal(
-            services.runner(),
+    Experiment rehearsal =
+        Experiment.byClass(
             ScenarioFile.read(scenario, services.parser(), model.value()).scenario());
     if (rehearsal.faults().isEmpty()) {
       throw new BadInputException(scenario + ": no faults to detect; add a fault to the timeline");
     }
     TuneExport target = export == null ? null : TuneExport.into(export);
-    Tuning tuning = live(rehearsal, new Study(book, old));
+    Tuner.Setup setup = Tuner.Setup.of(book, List.of(rehearsal), Seeds.of(seeds.first(), seeds.last()));
+    setup = old.map(setup::against).orElse(setup);
+    setup = quietSeeds == null ? setup : setup.quietSeeds(quietSeeds.first(), quietSeeds.last());
+    Tuning tuning = run(new Tuner(services.runner(), setup));
     TuneReport report = TuneReport.of(file, tuning, requirements, routing != null);
     format.write(report, console);
     writeFiles(report, text);
     if (target != null) {
       target.write(
           tuning,
-          rehearsal,
+          services.runner(),
           new RuleFiles(
               List.of(InputFiles.locate(rules, BuiltIns.Kind.RULES)),
               file.groups(),
@@ -270,42 +273,15 @@ final class TuneCommand implements Callable<Integer> {
     }
   }
 
-  private Tuning live(Rehearsal rehearsal, Study study)
-      throws Sweep.RunFailedException, InterruptedException {
-    Seeds halves = Seeds.of(seeds.first(), seeds.last());
-    long quiet = quietSeeds == null ? 0 : quietSeeds.count();
-    StudyProgress progress =
-        new StudyProgress(
-            console, Math.toIntExact(seeds.count() + quiet), "seed", services.wallNanos());
+  private Tuning run(Tuner tuner) throws Sweep.RunFailedException, InterruptedException {
+    StudyProgress progress = new StudyProgress(console, tuner.runs(), "run", services.wallNanos());
     progress.show();
-    live(new SeedRange(halves.first(), halves.lastOfChoice()), rehearsal, study, progress);
-    study.choose();
-    live(new SeedRange(halves.lastOfChoice() + 1, halves.last()), rehearsal, study, progress);
-    if (quietSeeds != null) {
-      List<RuleBook> books = study.books();
-      sweep(quietSeeds, seed -> List.of(rehearsal.quiet(seed, books)), study, progress);
+    while (tuner.done() < tuner.runs()) {
+      List<Trial> batch = tuner.next();
+      new Sweep(new SeedRange(0, batch.size() - 1), jobs == null ? Runtime.getRuntime().availableProcessors() : jobs)
+          .run(i -> tuner.run(batch.get((int) i)), outcome -> { tuner.add(outcome); progress.onDone(""); return true; });
     }
     console.clearLive();
-    return study.tuning(rehearsal.scenario().name(), halves);
-  }
-
-  private void live(SeedRange range, Rehearsal rehearsal, Study study, StudyProgress progress)
-      throws Sweep.RunFailedException, InterruptedException {
-    List<RuleBook> books = study.books();
-    sweep(range, seed -> rehearsal.withAndWithout(seed, books), study, progress);
-  }
-
-  private void sweep(
-      SeedRange range, LongFunction<List<Outcome>> run, Study study, StudyProgress progress)
-      throws Sweep.RunFailedException, InterruptedException {
-    int wanted = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-    new Sweep(range, (int) Math.min(wanted, range.count()))
-        .run(
-            run,
-            outcomes -> {
-              outcomes.forEach(study::add);
-              progress.onDone("");
-              return true;
-            });
+    return tuner.tuning();
   }
 }

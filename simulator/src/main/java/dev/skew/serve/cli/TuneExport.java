@@ -1,10 +1,9 @@
 package dev.skew.serve.cli;
 
-import dev.skew.rehearse.drill.FaultClass;
+import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.rehearse.tune.Rehearsal;
 import dev.skew.rehearse.tune.Tuning;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,19 +28,18 @@ record TuneExport(Path folder) {
   }
 
   /** A test for promtool and the telemetry of each mistake. */
-  void write(Tuning tuning, Rehearsal rehearsal, RuleFiles rules, Console console)
+  void write(Tuning tuning, SimulationRunner runner, RuleFiles rules, Console console)
       throws BadInputException {
     if (tuning.mistakes().isEmpty()) {
       console.err().println("no missed faults or false positives to export to " + folder);
     }
-    SimulationRunner runner = rehearsal.runner();
-    Set<Optional<FaultClass>> written = new HashSet<>();
+    Set<Optional<NamedFault>> written = new HashSet<>();
     for (Tuning.Mistake each : tuning.mistakes()) {
       if (!written.add(each.fault())) {
         continue; // the first of each kind is enough to learn from
       }
-      RunRequest request = RunRequest.of(rehearsal.with(each.fault()), each.seed());
-      Monitoring monitoring = new Monitoring(request, List.of());
+      RunRequest request = each.trial().request();
+      Monitoring monitoring = each.trial().monitoring();
       runner.run(request, monitoring);
       String fault = each.fault().map(what -> what.label()).orElse("quiet");
       String name = "%s-%d-%s".formatted(tuning.scenario(), each.seed(), fault);

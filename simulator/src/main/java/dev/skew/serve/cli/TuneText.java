@@ -7,7 +7,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.rehearse.drill.FaultClass;
+import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.ledger.Estimate;
 import dev.skew.rehearse.tune.Figures;
@@ -135,7 +135,7 @@ final class TuneText {
     if (!score.findsAnything()) {
       row(RULE, padded(name, width), "none", "", "", "", inVain, "");
     }
-    for (Map.Entry<FaultClass, Found> each : score.found().entrySet()) {
+    for (Map.Entry<NamedFault, Found> each : score.found().entrySet()) {
       Found found = each.getValue();
       if (found.times() > 0) {
         row(
@@ -187,7 +187,7 @@ final class TuneText {
           if (!score.findsAnything()) {
             row(form, who, "none", "", "", "", inVain);
           }
-          for (Map.Entry<FaultClass, Found> each : score.found().entrySet()) {
+          for (Map.Entry<NamedFault, Found> each : score.found().entrySet()) {
             Found found = each.getValue();
             if (found.times() == 0) {
               continue;
@@ -269,7 +269,7 @@ final class TuneText {
   }
 
   /** A rule behind what it reads; {@code recorded} holds what stands above already. */
-  private void addition(FaultClass fault, Addition addition, Set<Rule.Recording> recorded) {
+  private void addition(NamedFault fault, Addition addition, Set<Rule.Recording> recorded) {
     Found found = addition.of(fault);
     for (Rule.Recording each : addition.reads()) {
       if (!recorded.add(each)) {

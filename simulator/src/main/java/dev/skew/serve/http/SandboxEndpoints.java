@@ -11,11 +11,11 @@ import dev.skew.kernel.TraceJson;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.FaultClass;
+import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Rehearsal;
+import dev.skew.rehearse.tune.Experiment;
 import dev.skew.rehearse.whatif.Act;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
@@ -128,20 +128,20 @@ final class SandboxEndpoints {
 
   /** Leaves out what is not there when rules are judged by a fault, or without any. */
   private static Plan.Omission allBut(String label, Scenario scenario, long seed) {
-    Rehearsal rehearsal = new Rehearsal(new Simulation(), scenario);
-    Optional<FaultClass> fault =
-        rehearsal.faults().stream().filter(each -> each.label().equals(label)).findFirst();
+    Experiment rehearsal = Experiment.byClass(scenario);
+    Optional<NamedFault> fault =
+        rehearsal.faults().keySet().stream().filter(each -> each.label().equals(label)).findFirst();
     if (fault.isEmpty() && !label.equals("none")) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
           "fault: '%s' is not in this scenario; expected one of %s, none"
               .formatted(
                   label,
-                  rehearsal.faults().stream()
-                      .map(FaultClass::label)
+                  rehearsal.faults().keySet().stream()
+                      .map(NamedFault::label)
                       .collect(Collectors.joining(", "))));
     }
-    List<TimelineEntry> kept = rehearsal.with(fault).timeline();
+    List<TimelineEntry> kept = fault.map(rehearsal.faults()::get).orElse(List.of());
     Set<String> happening =
         Act.from(0, RunRequest.of(scenario, seed)).stream()
             .map(Act::name)

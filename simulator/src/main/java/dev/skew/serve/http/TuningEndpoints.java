@@ -12,7 +12,7 @@ import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Rehearsal;
+import dev.skew.rehearse.tune.Experiment;
 import dev.skew.rehearse.tune.Requirement;
 import dev.skew.rehearse.tune.RuleBook;
 import dev.skew.rehearse.tune.Tuning.Seeds;
@@ -139,7 +139,7 @@ final class TuningEndpoints {
   private Scenario scenario(TuneOrder order) {
     ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
     Scenario scenario = founder.read(named);
-    if (new Rehearsal(new Simulation(), scenario).faults().isEmpty()) {
+    if (Experiment.byClass(scenario).faults().isEmpty()) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
           "the scenario has no faults to detect; add a fault to its timeline");

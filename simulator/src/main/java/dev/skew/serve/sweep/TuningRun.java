@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.BetterFile;
-import dev.skew.rehearse.tune.Rehearsal;
+import dev.skew.rehearse.tune.Experiment;
 import dev.skew.rehearse.tune.RuleBook;
-import dev.skew.rehearse.tune.Study;
+import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.rehearse.tune.Tuning.Seeds;
 import dev.skew.serve.result.TuneReport;
@@ -27,17 +27,12 @@ final class TuningRun {
       JsonFactory.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
 
   private final TuningOrder order;
-  private final Rehearsal rehearsal;
-  private final Study study;
-  private List<RuleBook> books;
-  private long next;
+  private final Tuner tuner;
 
   TuningRun(TuningOrder order) {
     this.order = order;
-    this.rehearsal = new Rehearsal(new Simulation(), order.scenario());
-    this.study = new Study(order.book(), order.old());
-    this.books = study.books();
-    this.next = order.seeds().first();
+    Tuner.Setup setup = Tuner.Setup.of(order.book(), List.of(Experiment.byClass(order.scenario())), order.seeds());
+    this.tuner = new Tuner(new Simulation(), order.old().map(setup::against).orElse(setup));
   }
 
   /**
@@ -46,15 +41,7 @@ final class TuningRun {
    * @return the report after the last one
    */
   Optional<Outcome> step() {
-    Seeds seeds = order.seeds();
-    rehearsal.withAndWithout(next, books).forEach(study::add);
-    if (next == seeds.lastOfChoice()) {
-      study.choose();
-      books = study.books();
-    }
-    return next++ < seeds.last()
-        ? Optional.empty()
-        : Optional.of(outcome(study.tuning(order.scenario().name(), seeds)));
+    return tuner.step() ? Optional.empty() : Optional.of(outcome(tuner.tuning()));
   }
 
   private Outcome outcome(Tuning tuning) {

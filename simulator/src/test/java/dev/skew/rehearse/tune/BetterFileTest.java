@@ -87,7 +87,7 @@ class BetterFileTest {
             NOTHING);
 
     String better =
-        BetterFile.of("r.yml", text, tuning(List.of(), Map.of(FaultClass.CLOCK, addition)));
+        BetterFile.of("r.yml", text, tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)));
 
     assertThat(better).startsWith(text);
     assertThat(read(better).groups().get(1).rules())
@@ -111,8 +111,8 @@ class BetterFileTest {
               present,
               NOTHING,
               Optional.empty(),
-              Choice.of(List.of(new Tried(new Version(present, 0), NOTHING))),
-              Optional.of(new Advice(version, NOTHING, NOTHING))));
+              Choice.of(List.of(new Tried(new Version(present, 0), NOTHING)), Optional.empty()),
+              Optional.of(new Advice(version, NOTHING, NOTHING, List.of())), List.of(), List.of(), new Tuning.Delivery(NOTHING, NOTHING, List.of()), List.of()));
     }
     return BetterFile.of("r.yml", text, tuning(rules, Map.of()));
   }
@@ -121,7 +121,7 @@ class BetterFileTest {
     return RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT);
   }
 
-  private static Tuning tuning(List<OfRule> rules, Map<FaultClass, Addition> additions) {
+  private static Tuning tuning(List<OfRule> rules, Map<NamedFault, Addition> additions) {
     return new Tuning(
         "small",
         Seeds.of(1, 2),
@@ -135,6 +135,6 @@ class BetterFileTest {
         NOTHING,
         Map.of(),
         Optional.empty(),
-        List.of());
+        List.of(), NOTHING, List.of(), List.of());
   }
 }

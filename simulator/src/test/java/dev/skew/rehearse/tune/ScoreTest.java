@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.lint.RuleCoverage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -27,9 +28,9 @@ class ScoreTest {
   @Test
   void whatIsNeverFoundIsTheSlowest() {
     Score score =
-        score(run(1, new Alarm(90_000, FOR_EVER)), run(2), run(3, new Alarm(70_000, 80_000)));
+        score(run(1, alarm(90_000, FOR_EVER)), run(2), run(3, alarm(70_000, 80_000)));
 
-    assertThat(score.found()).containsOnlyKeys(FaultClass.CRASH);
+    assertThat(score.found()).containsOnlyKeys(NamedFault.of(FaultClass.CRASH));
     Score.Found found = score.found().values().iterator().next();
     assertThat(found.times()).isEqualTo(2);
     assertThat(found.delay(50)).isEqualTo(30);
@@ -40,8 +41,8 @@ class ScoreTest {
 
   @Test
   void anAlarmThatComesAnywayIsAboutNothing() {
-    Alarm alarm = new Alarm(90_000, FOR_EVER);
-    Score score = score(run(1, alarm), quiet(1, new Alarm(80_000, FOR_EVER)));
+    Alarm alarm = alarm(90_000, FOR_EVER);
+    Score score = score(run(1, alarm), quiet(1, alarm(80_000, FOR_EVER)));
 
     assertThat(score.findsAnything()).isFalse();
     assertThat(score.isAlwaysOn()).isTrue();
@@ -51,20 +52,20 @@ class ScoreTest {
 
   @Test
   void whatBeganBeforeTheFaultOrLongAfterItIsInVain() {
-    Score score = score(run(1, new Alarm(30_000, 200_000), new Alarm(241_000, 250_000)));
+    Score score = score(run(1, alarm(30_000, 200_000), alarm(241_000, 250_000)));
 
     assertThat(score.right()).isZero();
     assertThat(score.inVain()).isEqualTo(2);
   }
 
   private static Score score(Outcome... outcomes) {
-    return Score.of(List.of(outcomes), List.of(each -> each.heard().get(0).alarms().get(0).get(0)));
+    return Score.of(List.of(outcomes), List.of(each -> each.heard().get(0).rules().get(0).alarms()));
   }
 
   /** Five minutes with a fault in the second of them. */
   private static Outcome run(long seed, Alarm... alarms) {
     return outcome(
-        seed, Optional.of(FaultClass.CRASH), List.of(new Presence(60_000, 120_000)), alarms);
+        seed, Optional.of(NamedFault.of(FaultClass.CRASH)), List.of(new Presence(60_000, 120_000)), alarms);
   }
 
   private static Outcome quiet(long seed, Alarm... alarms) {
@@ -72,8 +73,13 @@ class ScoreTest {
   }
 
   private static Outcome outcome(
-      long seed, Optional<FaultClass> fault, List<Presence> presences, Alarm... alarms) {
-    Heard heard = new Heard(List.of(List.of(List.of(alarms))), new ArrayList<>(), List.of());
-    return new Outcome(seed, fault, 300_000, true, presences, List.of(heard));
+      long seed, Optional<NamedFault> fault, List<Presence> presences, Alarm... alarms) {
+    Observation seen = new Observation(new RuleCoverage(true, false, List.of()), 300_000, List.of(alarms), List.of(), List.of(), Reading.NONE, List.of(), List.of());
+    Trial trial = new Trial(Tunings.scenario("outage.yaml"), seed, false, fault, Optional.empty());
+    return new Outcome(Optional.of(trial), 300_000, true, presences, List.of(new Heard(List.of(seen), List.of())), Optional.empty());
+  }
+
+  private static Alarm alarm(long fromMillis, long untilMillis) {
+    return new Alarm(fromMillis, untilMillis, fromMillis);
   }
 }

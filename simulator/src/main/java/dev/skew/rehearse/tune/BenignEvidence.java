@@ -1,0 +1,163 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import dev.skew.rehearse.tune.Candidates.Setting;
+
+/** How close fault-free runs and history came to firing a rule, and which settings that supports. */
+final class BenignEvidence {
+
+  /** The factor by which a setting must exceed the largest benign value or duration. */
+  private static final double MARGIN = 1.5;
+
+  /** The fraction of the way from the idle value to the threshold that counts as near. */
+  private static final double NEAR_THRESHOLD = 0.2;
+
+  /** The fraction of {@code for} that counts as near. */
+  private static final double NEAR_FOR = 0.1;
+
+  /** The longest time for which a condition was true, and whether any run ended while it was. */
+  private record Longest(String event, long millis, boolean isUnfinished) {}
+
+  private final RuleRuns runs;
+  private final Candidates candidates;
+  private final List<Outcome> benign;
+  private final List<Longest> longest;
+  private final Optional<Bound> peak;
+  private final Optional<Bound> idlePeak;
+
+  BenignEvidence(RuleRuns runs) {
+    this.runs = runs;
+    this.candidates = runs.candidates();
+    this.benign = runs.outcomes().stream().filter(each -> each.fault().isEmpty()).toList();
+    this.longest = IntStream.range(0, candidates.expressions().size()).mapToObj(this::longest).toList();
+    this.peak = peak(each -> true);
+    this.idlePeak = peak(Outcome::isIdle);
+  }
+
+  private Longest longest(int expression) {
+    String event = Noise.IDLE;
+    long millis = 0;
+    boolean isUnfinished = false;
+    for (Outcome outcome : benign) {
+      for (Episode each : runs.in(outcome).episodes(expression)) {
+        if (each.millis() > millis) {
+          millis = each.millis();
+          event = outcome.sourceAt(each.fromMillis());
+        }
+      }
+    }
+    for (Outcome outcome : benign) {
+      for (Episode each : runs.in(outcome).episodes(expression)) {
+        // A condition that flickers is true at the end of some runs; longer episodes bound it.
+        isUnfinished |= each.isUnfinished() && MARGIN * each.millis() > millis;
+      }
+    }
+    return new Longest(event, millis, isUnfinished);
+  }
+
+  /** Idle runs come first, so that an event is named only if it went further. */
+  private Optional<Bound> peak(Predicate<Outcome> counts) {
+    return benign.stream()
+        .filter(each -> !candidates.values().isEmpty() && counts.test(each))
+        .sorted(Comparator.comparing(each -> !each.isIdle()))
+        .map(each -> new Bound(Bound.THRESHOLD, each.sourceAt(Long.MAX_VALUE), runs.in(each).reading().worst()))
+        .filter(each -> !Double.isNaN(each.value()))
+        .reduce((one, other) -> sign() * other.value() > sign() * one.value() ? other : one);
+  }
+
+  private int sign() {
+    return candidates.threshold().orElseThrow().isUpper() ? 1 : -1;
+  }
+
+  /** The events that bound a setting. */
+  List<Bound> bounds(Setting setting) {
+    List<Bound> bounds = new ArrayList<>();
+    Longest held = longest.get(setting.expression());
+    if (setting.expression() != candidates.own() || isThresholdApproached()) {
+      peak.ifPresent(bounds::add);
+    }
+    if (held.millis > 0) {
+      bounds.add(new Bound(Bound.FOR, held.event, held.millis / 1000.0));
+    }
+    return bounds;
+  }
+
+  /** Whether a setting never fired, and was not left pending at the end of a run. */
+  boolean isSilent(Setting setting) {
+    Longest held = longest.get(setting.expression());
+    return !held.isUnfinished && setting.forMillis() >= held.millis;
+  }
+
+  /** Whether a setting would also be silent on somewhat larger and longer events. */
+  boolean hasMargin(Setting setting) {
+    int expression = setting.expression();
+    Longest held = longest.get(expression);
+    if (held.millis == 0 && clearsPeak(expression)) {
+      return true;
+    }
+    // Durations vary most where the value barely crosses the threshold, so use the next one too.
+    Longest next = longest.get(Math.max(0, expression - 1));
+    if (!next.isUnfinished || !next.event.equals(Noise.IDLE)) {
+      held = next;
+    }
+    return isSilent(setting)
+        && held.millis > 0
+        && !held.isUnfinished
+        && setting.forMillis() >= MARGIN * held.millis + candidates.group().intervalMillis();
+  }
+
+  private boolean clearsPeak(int expression) {
+    if (peak.isEmpty()) {
+      return true;
+    }
+    double value = peak.get().value();
+    double excursion = Math.abs(value - (sign() > 0 ? Math.min(0, idleValue()) : idleValue()));
+    return sign() * (candidates.values().get(expression) - value) >= (MARGIN - 1) * excursion;
+  }
+
+  private double idleValue() {
+    return idlePeak.map(Bound::value).orElse(0.0);
+  }
+
+  /** Whether a routine event or history came near the current threshold. */
+  boolean isThresholdApproached() {
+    if (peak.isEmpty() || peak.get().event().equals(Noise.IDLE)) {
+      return false;
+    }
+    double way = sign() * (candidates.values().get(candidates.own()) - idleValue());
+    return sign() * (peak.get().value() - idleValue()) >= NEAR_THRESHOLD * way;
+  }
+
+  /** Whether a routine event or history made the condition true for a fair part of {@code for}. */
+  boolean isForApproached() {
+    double near = NEAR_FOR * candidates.rule().forMillis();
+    return benign.stream()
+        .anyMatch(
+            outcome ->
+                runs.in(outcome).episodes(candidates.own()).stream()
+                    .anyMatch(each -> each.millis() >= near && !outcome.sourceAt(each.fromMillis()).equals(Noise.IDLE)));
+  }
+
+  /** Whether the condition of the rule as written was ever true. */
+  boolean wasTrue() {
+    return longest.get(candidates.own()).millis > 0;
+  }
+
+  /**
+   * Whether there is evidence for each dimension in which a setting is more sensitive. A shorter
+   * {@code for} must exceed the window, for which a single spike can keep the condition true.
+   */
+  boolean supportsTightening(Setting setting) {
+    boolean isThresholdSupported =
+        setting.expression() >= candidates.own() || (isThresholdApproached() && clearsPeak(setting.expression()));
+    boolean isForSupported =
+        setting.forMillis() >= candidates.rule().forMillis()
+            || (isForApproached() && setting.forMillis() > candidates.windowMillis());
+    return isThresholdSupported && isForSupported && hasMargin(setting);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Comparator;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.telemetry.Labels;
+/**
+ * A period in which the condition of a rule was true for one label set.
+ *
+ * @param fromMillis the first evaluation at which it was true
+ * @param untilMillis the first evaluation at which it was false, or the first after the run
+ * @param isUnfinished whether it was still true at the end of the run
+ */
+record Episode(Labels labels, long fromMillis, long untilMillis, boolean isUnfinished) {
+
+  long millis() {
+    return untilMillis - fromMillis;
+  }
+
+  /** Reads the transitions of a rule without {@code for}. The result is ordered by start time. */
+  static List<Episode> of(
+      List<AlertTransition> transitions, long startMillis, long endMillis, long intervalMillis) {
+    List<Episode> episodes = new ArrayList<>();
+    Map<Labels, Long> open = new TreeMap<>();
+    for (AlertTransition each : transitions) {
+      long from = each.activeAtMillis() - startMillis;
+      if (each.to() == AlertState.INACTIVE) {
+        open.remove(each.labels());
+        episodes.add(new Episode(each.labels(), from, each.atMillis() - startMillis, false));
+      } else {
+        open.put(each.labels(), from);
+      }
+    }
+    open.forEach(
+        (labels, from) -> {
+          long until = from + roundedUp(endMillis - startMillis - from + 1, intervalMillis);
+          episodes.add(new Episode(labels, from, until, true));
+        });
+    episodes.sort(Comparator.comparingLong(Episode::fromMillis));
+    return List.copyOf(episodes);
+  }
+
+  /**
+   * Applies a rule's {@code for} and {@code keep_firing_for}, so that one query serves all
+   * candidate durations.
+   */
+  static List<Alarm> alarms(List<Episode> episodes, Rule.Alerting rule, long intervalMillis) {
+    long hold = roundedUp(rule.forMillis(), intervalMillis);
+    long keep = roundedUp(rule.keepFiringForMillis(), intervalMillis);
+    Map<Labels, Long> firingUntil = new HashMap<>();
+    List<Alarm> alarms = new ArrayList<>();
+    for (Episode each : episodes) {
+      boolean continues = each.fromMillis <= firingUntil.getOrDefault(each.labels, -1L);
+      if (continues || hold < each.millis()) {
+        long until = each.isUnfinished ? Long.MAX_VALUE : each.untilMillis + keep;
+        alarms.add(new Alarm(each.fromMillis + (continues ? 0 : hold), until, each.fromMillis));
+        firingUntil.put(each.labels, until);
+      }
+    }
+    return Alarm.merged(alarms);
+  }
+
+  private static long roundedUp(long millis, long intervalMillis) {
+    return (millis + intervalMillis - 1) / intervalMillis * intervalMillis;
+  }
+}

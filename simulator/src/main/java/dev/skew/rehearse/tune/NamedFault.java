@@ -1,0 +1,16 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.rehearse.drill.FaultClass;
+/** A fault that alerts should detect. Several faults can share a class, but not a label. */
+public record NamedFault(String label, FaultClass kind) implements Comparable<NamedFault> {
+
+  /** All faults of a class, under the name of the class. */
+  public static NamedFault of(FaultClass kind) {
+    return new NamedFault(kind.label(), kind);
+  }
+
+  @Override
+  public int compareTo(NamedFault other) {
+    return kind == other.kind ? label.compareTo(other.label) : kind.compareTo(other.kind);
+  }
+}

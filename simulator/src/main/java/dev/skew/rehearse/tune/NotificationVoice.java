@@ -1,0 +1,38 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import dev.skew.rehearse.tune.Outcome.Woken;
+import dev.skew.rehearse.tune.Score.Voice;
+/** Scores the notifications that match a filter. Alerts that are sent together count once. */
+record NotificationVoice(Predicate<Woken> filter) implements Voice {
+
+  @Override
+  public List<Alarm> in(Outcome outcome) {
+    return alarms(outcome, filter);
+  }
+
+  /** A notification is about a fault if one of its alerts is and the fault is still visible. */
+  @Override
+  public List<Alarm> causedIn(Outcome outcome, @Nullable Outcome idle) {
+    return alarms(
+        outcome,
+        filter
+            .and(page -> outcome.isSeenAt(page.firedMillis()) && outcome.isSeenAt(page.atMillis()))
+            .and(page -> idle == null || !firesIn(idle, page)));
+  }
+
+  private static boolean firesIn(Outcome idle, Woken page) {
+    return idle.heard().get(Study.TUNED).rules().get(page.rule()).alarms().stream()
+        .anyMatch(each -> each.isOnAt(page.firedMillis()));
+  }
+
+  private static List<Alarm> alarms(Outcome outcome, Predicate<Woken> counts) {
+    return Alarm.merged(
+        outcome.heard().get(Study.TUNED).pages().stream()
+            .filter(counts)
+            .map(page -> new Alarm(page.atMillis(), page.atMillis() + 1, page.activeMillis()))
+            .toList());
+  }
+}

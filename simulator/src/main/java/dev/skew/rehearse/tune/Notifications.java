@@ -1,0 +1,152 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Comparator;
+import java.util.stream.LongStream;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.pager.Pager;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Receiver;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.observe.pager.IntegrationType;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.tune.Outcome.Woken;
+/** Routes the alerts of one run and traces each notification back to its rules. */
+final class Notifications {
+
+  private static final Set<IntegrationType> PAGERS =
+      Set.of(IntegrationType.PAGERDUTY, IntegrationType.OPSGENIE, IntegrationType.VICTOROPS, IntegrationType.PUSHOVER, IntegrationType.INCIDENTIO);
+
+  /** Integrations that may lead to a pager, so that the alert's severity decides. */
+  private static final Set<IntegrationType> RELAYS = Set.of(IntegrationType.WEBHOOK, IntegrationType.SNS);
+
+  private record Firing(int rule, AlertTransition transition) {}
+
+  private record Key(Labels labels, long firedMillis) {}
+
+  private final Routing routing;
+  private final Map<Key, Firing> firings = new HashMap<>();
+  private final Map<Integer, Set<Undelivered>> problems = new HashMap<>();
+  private final Map<Integer, Set<String>> warnings = new HashMap<>();
+  private final List<Woken> delivered = new ArrayList<>();
+
+  /** Takes the transitions of each alerting rule of the book. */
+  Notifications(RuleBook book, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
+    this.routing = book.routing();
+    for (int rule = 0; rule < transitions.size(); rule++) {
+      for (AlertTransition each : transitions.get(rule)) {
+        if (each.to() == AlertState.FIRING && !Expressions.isHeartbeat(book.alerts().get(rule))) {
+          firings.put(new Key(each.labels(), each.atMillis()), new Firing(rule, each));
+        }
+      }
+    }
+    List<AlertTransition> all =
+        transitions.stream()
+            .flatMap(List::stream)
+            .sorted(Comparator.comparingLong(AlertTransition::atMillis))
+            .toList();
+    Set<Key> notified = deliver(Pager.pages(routing, List.of(), all, endMillis), startMillis);
+    explain(all, notified, endMillis);
+  }
+
+  /** The first notification of each alert to each receiver; repetitions are left out. */
+  List<Woken> delivered() {
+    return delivered.stream().distinct().toList();
+  }
+
+  List<Undelivered> problems(int rule) {
+    return List.copyOf(problems.getOrDefault(rule, Set.of()));
+  }
+
+  List<String> warnings(int rule) {
+    return List.copyOf(warnings.getOrDefault(rule, Set.of()));
+  }
+
+  private Set<Key> deliver(List<Page> pages, long startMillis) {
+    Map<Key, Set<String>> receivers = new HashMap<>();
+    for (Page page : pages) {
+      for (Page.Alert alert : page.alerts()) {
+        Key key = new Key(alert.labels(), alert.startedAtMillis());
+        Firing firing = firings.get(key);
+        if (alert.isFiring()
+            && firing != null
+            && receivers.computeIfAbsent(key, each -> new HashSet<>()).add(page.receiver())) {
+          delivered.add(
+              new Woken(
+                  page.receiver(),
+                  page.atMillis() - startMillis,
+                  firing.rule,
+                  firing.transition.activeAtMillis() - startMillis,
+                  alert.startedAtMillis() - startMillis,
+                  isPaging(routing, page.receiver(), alert.labels())));
+          add(warnings, firing.rule, routing.mutedAtOtherTimes(alert.labels()));
+        }
+      }
+    }
+    return receivers.keySet();
+  }
+
+  /** Asks when an alert stops firing, by which time any alert that inhibits it has started. */
+  private void explain(List<AlertTransition> all, Set<Key> notified, long endMillis) {
+    Map<Labels, Key> firing = new TreeMap<>();
+    Set<Labels> recent = new TreeSet<>();
+    long now = Long.MIN_VALUE;
+    for (AlertTransition each : all) {
+      if (each.atMillis() > now) {
+        now = each.atMillis();
+        recent.retainAll(firing.keySet());
+      }
+      if (each.to() == AlertState.FIRING) {
+        firing.put(each.labels(), new Key(each.labels(), now));
+        recent.add(each.labels());
+      } else {
+        Key ended = firing.remove(each.labels());
+        if (ended != null && !notified.contains(ended)) {
+          explain(ended, now, recent);
+        }
+      }
+    }
+    firing.values().stream()
+        .filter(key -> !notified.contains(key))
+        .forEach(key -> explain(key, endMillis, recent));
+  }
+
+  private void explain(Key key, long atMillis, Set<Labels> others) {
+    Firing firing = firings.get(key);
+    if (firing == null) {
+      return;
+    }
+    List<Undelivered> reasons =
+        LongStream.of(key.firedMillis, atMillis)
+            .mapToObj(at -> routing.undelivered(key.labels, at, others))
+            .flatMap(List::stream)
+            .toList();
+    add(problems, firing.rule, reasons);
+  }
+
+  private static <T> void add(Map<Integer, Set<T>> byRule, int rule, List<T> items) {
+    byRule.computeIfAbsent(rule, key -> new LinkedHashSet<>()).addAll(items);
+  }
+
+  static boolean isPaging(Routing routing, String name, Labels alert) {
+    if (routing.equals(Routing.usual()) || routing.equals(Routing.pageSeverityOnly())) {
+      return !name.equals(routing.root().receiver());
+    }
+    boolean isUrgent = Severity.of(alert.get("severity")) == Severity.CRITICAL;
+    Receiver receiver = routing.receivers().get(name);
+    return receiver != null
+        && receiver.integrations().stream()
+            .map(Receiver.Integration::type)
+            .anyMatch(type -> PAGERS.contains(type) || (isUrgent && RELAYS.contains(type)));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.pager.Undelivered;
+/**
+ * What one alerting rule did in one run.
+ *
+ * @param observedMillis for how long it was evaluated
+ * @param alarms of the rule as written
+ * @param episodes for each of its {@link Candidates#expressions}; empty if it was not evaluated
+ * @param incidents the same during the known incidents of history; empty for a simulated run
+ * @param deliveryProblems why a firing alert reached no receiver
+ * @param deliveryWarnings routes of its alerts that are muted at other times
+ */
+record Observation(
+    RuleCoverage coverage,
+long observedMillis, List<Alarm> alarms,
+    List<List<Episode>> episodes,
+List<List<Episode>> incidents, Reading reading,
+    List<Undelivered> deliveryProblems,
+    List<String> deliveryWarnings) {
+
+  static Observation untested(RuleCoverage coverage) {
+    return new Observation(coverage, 0, List.of(), List.of(), List.of(), Reading.NONE, List.of(), List.of());
+  }
+
+  boolean isEvaluated() {
+    return !episodes.isEmpty();
+  }
+
+  List<Episode> episodes(int expression) {
+    return isEvaluated() ? episodes.get(expression) : List.of();
+  }
+}

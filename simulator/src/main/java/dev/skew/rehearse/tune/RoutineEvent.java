@@ -1,0 +1,29 @@
+package dev.skew.rehearse.tune;
+
+import java.util.Map;
+import java.util.Locale;
+import dev.skew.rehearse.scenario.Scenario;
+/** Events of normal operation, on which no alert should fire. */
+enum RoutineEvent {
+  ROLLING_RESTART(1),
+  DEPLOY(5),
+  LEADER_TRANSFER(2),
+  PAUSE(7),
+  MISSED_SCRAPE(7),
+  TRAFFIC_SWING(14);
+
+  private final double defaultPerWeek;
+
+  RoutineEvent(double defaultPerWeek) {
+    this.defaultPerWeek = defaultPerWeek;
+  }
+
+  String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The weekly rate: the override, or else the scenario's, or else the default. */
+  double perWeek(Scenario scenario, Map<String, Double> overrides) {
+    return overrides.getOrDefault(label(), scenario.baseline().getOrDefault(label(), defaultPerWeek));
+  }
+}

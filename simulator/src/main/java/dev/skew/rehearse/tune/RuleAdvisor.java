@@ -1,0 +1,258 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.function.ToDoubleFunction;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.promql.Durations;
+import dev.skew.world.fault.Quantities;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.Advice;
+import dev.skew.rehearse.tune.Tuning.Delivery;
+import dev.skew.rehearse.tune.Choice.Tried;
+import dev.skew.rehearse.tune.Candidates.Setting;
+
+/**
+ * Finds better settings for one rule. They are ranked on the first half of the seeds, must hold on
+ * the second, and must be silent in every fault-free run of both.
+ */
+final class RuleAdvisor {
+
+  /** A smaller gain in time to detect does not justify a larger change. */
+  private static final double MIN_GAIN_SECONDS = 45;
+
+  private final RuleRuns runs;
+  private final RuleRuns heldOut;
+  private final Candidates candidates;
+  private final BenignEvidence evidence;
+  private final Score score;
+  private final Optional<Silence> silence;
+  private final Map<Setting, Tried> tried = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+
+  RuleAdvisor(RuleRuns runs) {
+    this.runs = runs;
+    this.heldOut = runs.half(true);
+    this.candidates = runs.candidates();
+    this.evidence = new BenignEvidence(runs);
+    this.score = runs.score();
+    this.silence = score.isSilent() || !runs.isSimulated() ? Optional.of(Silence.of(runs)) : Optional.empty();
+    RuleRuns selection = runs.half(false);
+    boolean isVaried = !isHeartbeat() && runs.isEvaluated();
+    for (Setting each : isVaried ? candidates.settings() : List.of(candidates.current())) {
+      tried.put(each, new Tried(candidates.version(each), selection.score(each)));
+    }
+  }
+
+  private boolean isHeartbeat() {
+    return Expressions.isHeartbeat(runs.rule());
+  }
+
+  private boolean isNoisy() {
+    return score.inVainOnQuiet() > 0;
+  }
+
+  /**
+   * Returns the acceptable changes, best first.
+   *
+   * @param all the advisors of all rules
+   * @param discarded routine runs that gave no usable result
+   */
+  List<Advice> options(List<RuleAdvisor> all, List<Outcome> discarded) {
+    if (isHeartbeat()) {
+      return List.of();
+    }
+    List<RuleAdvisor> others = all.stream().filter(each -> each != this).toList();
+    if (isNoisy()) {
+      return loosened(others);
+    }
+    noteUnfinished();
+    if (silence.filter(each -> !each.isTested()).isPresent()) {
+      return List.of();
+    }
+    List<Advice> options = tightened(others);
+    if (!options.isEmpty() && discarded.stream().anyMatch(each -> runs.in(each).isEvaluated())) {
+      notes.add("not tightened: some routine runs were discarded, so the baseline is incomplete");
+      return List.of();
+    }
+    return options;
+  }
+
+  private void noteUnfinished() {
+    runs.outcomes().stream()
+        .filter(each -> each.event().isPresent() && runs.in(each).reading().isCutOff())
+        .findFirst()
+        .filter(each -> !evidence.isSilent(candidates.current()))
+        .ifPresent(
+            each ->
+                notes.add(
+                    "still pending at the end of a %s run, so its false positive rate may be higher"
+                        .formatted(each.sourceAt(Long.MAX_VALUE))));
+  }
+
+  private List<Advice> loosened(List<RuleAdvisor> others) {
+    if (isWindowUnfilled()) {
+      notes.add(
+          "not loosened: its %s window is only partly filled in these runs, which overstates its false positives"
+              .formatted(Durations.format(candidates.windowMillis())));
+      return List.of();
+    }
+    List<Setting> silent = changes(1).filter(evidence::isSilent).toList();
+    List<Setting> useful = silent.stream().filter(each -> keepsDetection(each, others)).toList();
+    if (silent.isEmpty()) {
+      notes.add("not loosened: no threshold or 'for' duration that was tried stops its false positives");
+    } else if (useful.isEmpty()) {
+      Setting least =
+          Collections.min(
+              silent,
+              Comparator.<Setting, Boolean>comparing(each -> !evidence.hasMargin(each)).thenComparingInt(this::steps));
+      notes.add(
+          "not loosened: %s would stop its false positives, but %s"
+              .formatted(
+                  describe(least),
+                  score.findsAnything() || !runs.incidentAlarms(candidates.current()).isEmpty() ? "would miss faults that it detects now" : "no fault here shows that it would still fire"));
+    }
+    return Stream.of(true, false)
+        .flatMap(margin -> ranked(useful.stream().filter(each -> evidence.hasMargin(each) == margin).toList()))
+        .map(this::advice)
+        .toList();
+  }
+
+  /** An average over a partly filled window gives an event too much weight; a count does not. */
+  private boolean isWindowUnfilled() {
+    return runs.outcomes().stream()
+            .filter(each -> !runs.in(each).alarms().isEmpty())
+            .flatMap(each -> each.event().stream())
+            .anyMatch(event -> event.fromMillis() < candidates.windowMillis())
+        && candidates.threshold().filter(each -> Expressions.isFractional(each.measured())).isPresent()
+        && score.noise().stream().noneMatch(each -> each.event().equals(Noise.HISTORY) && each.firings() > 0);
+  }
+
+  /** A rule may give up a fault only to a quiet rule that is at least as urgent. */
+  private boolean keepsDetection(Setting setting, List<RuleAdvisor> others) {
+    List<Alarm> incidents = runs.incidentAlarms(candidates.current());
+    List<Alarm> kept = runs.incidentAlarms(setting);
+    boolean keepsIncidents = incidents.stream().allMatch(each -> kept.stream().anyMatch(other -> each.isOnAt(other.fromMillis())));
+    boolean detects = tried(setting).score().findsAnything() && heldOut.score(setting).findsAnything();
+    if (!keepsIncidents || (incidents.isEmpty() && !detects)) {
+      return false;
+    }
+    Score after = runs.score(setting);
+    Severity severity = Severity.of(runs.rule());
+    return score.found().keySet().stream()
+        .filter(fault -> score.usuallyDetects(fault) && after.times(fault) < score.times(fault))
+        .allMatch(
+            fault ->
+                others.stream()
+                    .filter(each -> !each.isNoisy() && Severity.of(each.runs.rule()).compareTo(severity) >= 0)
+                    .anyMatch(each -> each.score.times(fault) >= score.times(fault)));
+  }
+
+  private List<Advice> tightened(List<RuleAdvisor> others) {
+    // A rule is not stretched to cover a fault that only other rules detect.
+    List<NamedFault> faults =
+        score.found().keySet().stream()
+            .filter(fault -> score.usuallyDetects(fault) || others.stream().noneMatch(each -> each.score.usuallyDetects(fault)))
+            .toList();
+    Score before = tried(candidates.current()).score();
+    List<Setting> faster =
+        changes(-1)
+            .filter(each -> faults.stream().anyMatch(fault -> isFaster(tried(each).score(), before, fault)))
+            .toList();
+    List<Setting> supported = faster.stream().filter(evidence::supportsTightening).toList();
+    List<Advice> confirmed = ranked(supported).map(this::advice).filter(Advice::isSignificantlyFaster).toList();
+    if (supported.isEmpty() && !faster.isEmpty()) {
+      notes.add("not tightened: " + obstacle(faster));
+    } else if (confirmed.isEmpty() && !supported.isEmpty()) {
+      notes.add(
+          "not tightened: %s was not significantly faster on the held-out seeds; try more seeds"
+              .formatted(describe(ranked(supported).findFirst().orElseThrow())));
+    }
+    return confirmed;
+  }
+
+  private static boolean isFaster(Score after, Score before, NamedFault fault) {
+    return after.usuallyDetects(fault) && after.blindSeconds(fault) <= before.blindSeconds(fault) - MIN_GAIN_SECONDS;
+  }
+
+  private String obstacle(List<Setting> faster) {
+    if (evidence.isForApproached() || (evidence.isThresholdApproached() && faster.stream().noneMatch(each -> each.expression() == candidates.own()))) {
+      return "a faster setting would leave too little margin for benign events";
+    }
+    return (evidence.wasTrue() ? "no benign event kept its condition true for long" : "no benign event made its condition true")
+        + ", so nothing shows that a faster setting is safe";
+  }
+
+  /** Settings that are only less sensitive (1) or only more sensitive (-1) than the current one. */
+  private Stream<Setting> changes(int direction) {
+    return tried.keySet().stream()
+        .skip(1)
+        .filter(each -> direction * (each.expression() - candidates.own()) >= 0)
+        .filter(each -> direction * Long.compare(each.forMillis(), runs.rule().forMillis()) >= 0);
+  }
+
+  /** The fastest first; among those that are about as fast, the smallest change. */
+  private Stream<Setting> ranked(List<Setting> settings) {
+    ToDoubleFunction<Setting> undetected = each -> tried(each).score().blindSeconds();
+    double fast = settings.stream().mapToDouble(undetected).min().orElse(0) + MIN_GAIN_SECONDS;
+    return settings.stream()
+        .sorted(
+            Comparator.<Setting>comparingDouble(each -> Math.max(fast, undetected.applyAsDouble(each)))
+                .thenComparingInt(this::steps)
+                .thenComparingDouble(undetected));
+  }
+
+  private Tried tried(Setting setting) {
+    return Objects.requireNonNull(tried.get(setting));
+  }
+
+  private int steps(Setting setting) {
+    return tried(setting).version().steps();
+  }
+
+  private Advice advice(Setting setting) {
+    return new Advice(tried(setting).version(), heldOut.score(), heldOut.score(setting), evidence.bounds(setting));
+  }
+
+  private String describe(Setting setting) {
+    List<String> parts = new ArrayList<>();
+    if (setting.expression() != candidates.own()) {
+      parts.add("a threshold of " + Quantities.number(candidates.values().get(setting.expression())));
+    }
+    if (setting.forMillis() != runs.rule().forMillis()) {
+      parts.add("'for: " + Durations.format(setting.forMillis()) + "'");
+    }
+    return String.join(" with ", parts);
+  }
+
+  void note(String text) {
+    notes.add(text);
+  }
+
+  /** The result for this rule, with the option that was chosen. */
+  OfRule result(String name, Optional<Advice> advice, Delivery delivery) {
+    Optional<Setting> chosen =
+        advice.flatMap(
+            best -> tried.keySet().stream().filter(each -> tried(each).version().equals(best.version())).findFirst());
+    if (chosen.filter(each -> !evidence.hasMargin(each)).isPresent()) {
+      notes.add("the recommended setting has little margin: a slightly larger event would fire it");
+    }
+    return new OfRule(
+        name,
+        runs.rule(),
+        score,
+        silence,
+        Choice.of(List.copyOf(tried.values()), chosen.map(this::tried)),
+        advice,
+        score.isAlwaysOn() || isHeartbeat() ? List.of() : evidence.bounds(candidates.current()),
+        List.copyOf(notes),
+        delivery, runs.gaps().stream().map(Gap::message).toList());
+  }
+}

@@ -1,0 +1,124 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.Gap;
+import dev.skew.rehearse.tune.Score.Voice;
+/**
+ * One rule's view of the outcomes of a tuning.
+ *
+ * @param book the index of its rule book in each outcome
+ * @param index its index among the alerts of that book
+ * @param untested why it was left out of the simulated runs, if it was
+ */
+record RuleRuns(Candidates candidates, int book, int index, Optional<String> untested, List<Outcome> outcomes) {
+
+  static List<RuleRuns> of(RuleEvaluator rules, int book, List<Outcome> outcomes) {
+    return IntStream.range(0, rules.candidates().size())
+        .mapToObj(i -> new RuleRuns(rules.candidates().get(i), book, i, rules.untested().get(i), outcomes))
+        .toList();
+  }
+
+  /** The rules under test and those that they are compared with. */
+  static List<RuleRuns> ofUser(List<RuleEvaluator> books, List<Outcome> outcomes) {
+    return IntStream.range(0, books.size())
+        .filter(book -> book != Study.BUILT_IN)
+        .mapToObj(book -> of(books.get(book), book, outcomes))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The rules as written, without heartbeats. */
+  static List<Voice> voices(List<RuleRuns> rules) {
+    return rules.stream()
+        .filter(each -> !Expressions.isHeartbeat(each.rule()))
+        .map(each -> each.voice(each.candidates.current()))
+        .toList();
+  }
+
+  Rule.Alerting rule() {
+    return candidates.rule();
+  }
+
+  Observation in(Outcome outcome) {
+    return outcome.heard().get(book).rules().get(index);
+  }
+
+  boolean isEvaluated() {
+    return outcomes.stream().anyMatch(each -> in(each).isEvaluated());
+  }
+
+  boolean isSimulated() {
+    return outcomes.stream().anyMatch(each -> each.fault().isPresent() && in(each).isEvaluated());
+  }
+
+  private Stream<RuleCoverage> coverages() {
+    return outcomes.stream().filter(each -> each.trial().isPresent()).map(each -> in(each).coverage());
+  }
+
+  /** The coverage in the run that has most of the rule's metrics, which diagnoses gaps best. */
+  RuleCoverage coverage() {
+    return coverages()
+        .min(Comparator.comparingLong(each -> each.gaps().stream().filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC).count()))
+        .orElse(new RuleCoverage(false, false, List.of()));
+  }
+
+  /** What matches nothing in any simulated run. */
+  List<Gap> gaps() {
+    return coverage().gaps().stream()
+        .filter(gap -> coverages().allMatch(run -> run.gaps().stream().anyMatch(each -> each.expression().equals(gap.expression()))))
+        .toList();
+  }
+
+  /** When a setting fires during the known incidents of history. */
+  List<Alarm> incidentAlarms(Candidates.Setting setting) {
+    return outcomes.stream()
+        .map(each -> in(each).incidents())
+        .filter(each -> !each.isEmpty())
+        .flatMap(each -> Episode.alarms(each.get(setting.expression()), candidates.version(setting).rule(), candidates.group().intervalMillis()).stream())
+        .toList();
+  }
+
+  /** The runs that select settings, or those that validate them. Both include history. */
+  RuleRuns half(boolean isHeldOut) {
+    return new RuleRuns(
+        candidates,
+        book,
+        index, untested,
+        outcomes.stream()
+            .filter(each -> each.trial().map(trial -> trial.isHeldOut() == isHeldOut).orElse(true))
+            .toList());
+  }
+
+  Score score() {
+    return score(candidates.current());
+  }
+
+  Score score(Candidates.Setting setting) {
+    return Score.of(outcomes, List.of(voice(setting)));
+  }
+
+  private Voice voice(Candidates.Setting setting) {
+    Rule.Alerting changed = candidates.version(setting).rule();
+    boolean isCurrent = setting.equals(candidates.current());
+    return new Voice() {
+      @Override
+      public List<Alarm> in(Outcome outcome) {
+        Observation seen = RuleRuns.this.in(outcome);
+        return isCurrent
+            ? seen.alarms()
+            : Episode.alarms(seen.episodes(setting.expression()), changed, candidates.group().intervalMillis());
+      }
+
+      @Override
+      public long observedMillis(Outcome outcome) {
+        return RuleRuns.this.in(outcome).observedMillis();
+      }
+    };
+  }
+}

@@ -1,0 +1,33 @@
+package dev.skew.rehearse.tune;
+
+import java.util.Comparator;
+import java.util.Locale;
+import dev.skew.observe.alert.Rule;
+/** Common values of the {@code severity} label, from the least to the most urgent. */
+enum Severity {
+  INFO,
+  WARNING,
+  CRITICAL;
+
+  /** Missing and unknown values count as warnings. */
+  static Severity of(String label) {
+    return switch (label.toLowerCase(Locale.ROOT)) {
+      case "none", "info", "notice", "low" -> INFO;
+      case "critical", "crit", "page", "pager", "urgent", "emergency", "fatal", "high", "p0", "p1", "sev0", "sev1" -> CRITICAL;
+      default -> WARNING;
+    };
+  }
+
+  static Severity of(Rule.Alerting rule) {
+    return of(label(rule));
+  }
+
+  /** The rule's {@code severity} label, or a variant such as {@code sloth_severity}. */
+  static String label(Rule.Alerting rule) {
+    return rule.labels().entrySet().stream()
+        .filter(each -> each.getKey().endsWith("severity") || each.getKey().equals("priority"))
+        .min(Comparator.comparing(each -> !each.getKey().equals("severity")))
+        .map(each -> each.getValue().text())
+        .orElse("");
+  }
+}

@@ -1,0 +1,101 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+import java.util.Objects;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleReplay;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.tune.Tuning.Seeds;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.skew.rehearse.scenario.ScenarioException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/** Inputs and a driver for tests of the tuning engine. */
+final class Tunings {
+
+  private Tunings() {}
+
+  static String text(String file) {
+    try (InputStream in = Tunings.class.getResourceAsStream("/tuning-cases/" + file)) {
+      return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static Scenario scenario(String file) {
+    return parse(text(file));
+  }
+
+  /** Three idle etcd members with the given timeline entries. */
+  static Scenario etcd(String... timeline) {
+    return parse("{name: small, duration: 9m, topology: {nodes: [{role: etcd, count: 3}]}, timeline: [%s]}".formatted(String.join(",", timeline)));
+  }
+
+  static Scenario parse(String text) {
+    try {
+      return ScenarioReader.read("scenario.yaml", text);
+    } catch (ScenarioException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  static RuleBook book(String... rules) {
+    return read("groups: [{name: g, interval: 15s, rules: [%s]}]".formatted(String.join(",", rules)), Routing.usual());
+  }
+
+  static RuleBook read(String text, Routing routing) {
+    try {
+      return RuleBook.of(RuleFile.read("rules.yml", text, RuleFile.Dialect.DEFAULT), routing);
+    } catch (BadFileException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  static Tuner.Setup setup(RuleBook book, Scenario scenario, int seeds) {
+    return Tuner.Setup.of(book, List.of(Experiment.byClass(scenario)), Seeds.of(1, seeds));
+  }
+
+  static Tuning tune(Tuner.Setup setup, String rates) {
+    return tune(setup.rates(RoutineRates.parse(rates)));
+  }
+
+  static Tuning tune(Tuner.Setup setup) {
+    Tuner tuner = new Tuner(new Simulation(), setup);
+    for (int run = 0; run < tuner.runs(); run++) {
+      tuner.step();
+    }
+    return tuner.tuning();
+  }
+
+  static Rule.Alerting recommended(OfRule rule) {
+    assertThat(rule.advice()).as("%s: %s", rule.name(), rule.notes()).isPresent();
+    return rule.advice().orElseThrow().version().rule();
+  }
+
+  /** The names of the alerts that fire in a run. */
+  static List<String> fired(List<Rule> rules, long intervalMillis, Scenario scenario, long seed) {
+    RunRequest request = RunRequest.of(scenario, seed);
+    Monitoring monitoring = new Monitoring(request, List.of());
+    long nanos = new Simulation().run(request, monitoring).virtualNanos();
+    List<RuleGroup> groups = List.of(new RuleGroup("rules.yml", "g", intervalMillis, 0, 0, rules));
+    return RuleReplay.run(groups, monitoring.hindsight(), monitoring.millisAt(0), monitoring.millisAt(nanos)).stream()
+        .filter(each -> each.to() == AlertState.FIRING)
+        .map(AlertTransition::alertName)
+        .toList();
+  }
+}
