@@ -67,7 +67,7 @@ public record TimeRanges(List<TimeRange> list) {
   }
 
   /** Moves the start and the end of every range. */
-  TimeRanges shift(long startMillis, long endMillis) {
+  public TimeRanges shift(long startMillis, long endMillis) {
     return new TimeRanges(
         list.stream()
             .map(
