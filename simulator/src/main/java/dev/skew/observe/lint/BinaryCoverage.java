@@ -1,18 +1,18 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.promql.Expr.Binary;
-import dev.skew.observe.promql.Expr;
-import java.util.HashMap;
-import dev.skew.observe.telemetry.Labels;
-import java.util.List;
-import java.util.Map;
-import dev.skew.observe.promql.Expr.Matching;
-import dev.skew.observe.promql.Expr.NumberLiteral;
-import java.util.Set;
-import java.util.TreeSet;
-import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.lint.PossibleSeries.State;
 import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr.Matching;
+import dev.skew.observe.promql.Expr.NumberLiteral;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.Labels;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Derives the possible series of a binary operation from those of its operands. */
 final class BinaryCoverage {
@@ -93,7 +93,7 @@ final class BinaryCoverage {
         default -> false;
       };
     }
-    return ConditionCheck.leavesOut(expression);
+    return ConditionCheck.leavesOut(expression, metric -> false);
   }
 
   private static PossibleSeries join(Binary binary, PossibleSeries left, PossibleSeries right) {
@@ -148,6 +148,8 @@ final class BinaryCoverage {
 
   private static Labels signature(Matching matching, Labels series) {
     Labels unnamed = series.withoutName();
-    return matching.isOn() ? unnamed.keeping(matching.labels()) : unnamed.without(matching.labels());
+    return matching.isOn()
+        ? unnamed.keeping(matching.labels())
+        : unnamed.without(matching.labels());
   }
 }

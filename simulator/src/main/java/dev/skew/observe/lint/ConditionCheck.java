@@ -9,6 +9,7 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.ValueType;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * An alert fires for each series that its expression yields, whatever the value. What leaves no
@@ -19,7 +20,8 @@ final class ConditionCheck implements RuleLint.Check {
   private static final List<String> ABSENCE = List.of("absent", "absent_over_time");
 
   /** Series that are there only while something is the matter. */
-  private static final List<String> STATES = List.of("ALERTS", "ALERTS_FOR_STATE");
+  private static final List<String> STATES =
+      List.of("ALERTS", "ALERTS_FOR_STATE", "quarantined_node");
 
   @Override
   public void look(Rule rule, RuleGroup group, Findings findings) {
@@ -31,7 +33,9 @@ final class ConditionCheck implements RuleLint.Check {
           expression,
           "returns a " + type.words() + "; a rule must return an instant vector or a scalar",
           "last_over_time(...), or another range function");
-    } else if (rule instanceof Rule.Alerting && !leavesOut(expression)) {
+    } else if (rule instanceof Rule.Alerting
+        && !isHeartbeat(expression)
+        && !leavesOut(expression, findings.context()::isFiltered)) {
       String text = PromqlEngine.format(expression);
       findings.add(
           "always-fires",
@@ -44,10 +48,15 @@ final class ConditionCheck implements RuleLint.Check {
     }
   }
 
+  /** An alert such as Watchdog, with {@code vector(1)}, is meant to fire all the time. */
+  private static boolean isHeartbeat(Expr expression) {
+    return Trees.all(expression).noneMatch(VectorSelector.class::isInstance);
+  }
+
   /** Whether there are values for which an expression yields less than it selects. */
-  static boolean leavesOut(Expr expression) {
+  static boolean leavesOut(Expr expression, Predicate<String> isFiltered) {
     if (expression instanceof VectorSelector selector) {
-      return STATES.contains(selector.metric());
+      return STATES.contains(selector.metric()) || isFiltered.test(selector.metric());
     }
     if (Trees.isCall(expression, ABSENCE)) {
       return true;
@@ -55,13 +64,13 @@ final class ConditionCheck implements RuleLint.Check {
     if (expression instanceof Binary binary) {
       BinaryOperator operator = binary.operator();
       if (operator == BinaryOperator.OR) {
-        return leavesOut(binary.left()) && leavesOut(binary.right());
+        return leavesOut(binary.left(), isFiltered) && leavesOut(binary.right(), isFiltered);
       }
       if (operator.isSet() || (operator.isComparison() && !binary.isBool())) {
         return true;
       }
     }
-    return expression.children().stream().anyMatch(ConditionCheck::leavesOut);
+    return expression.children().stream().anyMatch(each -> leavesOut(each, isFiltered));
   }
 
   /** NaN is unequal to everything, so that only {@code !=} keeps it. */

@@ -12,21 +12,25 @@ import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Counters are read by their rate, gauges are not; what the name says of them is believed. */
+/** Counters are read by their rate, gauges are not. Types are inferred from names and use. */
 final class CounterCheck implements RuleLint.Check {
 
-  private static final List<String> RATES = List.of("rate", "irate", "increase", "resets");
+  static final List<String> RATES = List.of("rate", "irate", "increase", "resets");
 
   private static final Pattern COUNTER = Pattern.compile(".*_(total|bucket)");
   private static final Pattern GAUGE =
       Pattern.compile(".*_(seconds|bytes|ratio|percent|celsius|volts|info|pending|active|size)");
 
-  /** Counters in name only ({@code etcd/server}): their last value says how far a member is. */
-  private static final Set<String> MISNAMED =
-      Set.of("etcd_server_proposals_committed_total", "etcd_server_proposals_applied_total");
+  /** Gauges that are named like counters. */
+  private static final Pattern MISNAMED =
+      Pattern.compile(
+          "etcd_server_proposals_(committed|applied)_total|etcd_debugging_mvcc_(keys|watcher|slow_watcher)_total"
+              + "|.*_(membership|members|nodes|replicas|shards|capacity|memory|mem)_total");
+
+  private static final Pattern EVENTS =
+      Pattern.compile(".*_((errors?|failures?|failed|requests|timeouts|seconds)_total|bucket)");
 
   /** They ask whether series are there, not what they say. */
   private static final List<String> PRESENCE = List.of("absent", "timestamp", "present_over_time");
@@ -35,7 +39,7 @@ final class CounterCheck implements RuleLint.Check {
   public void look(Rule rule, RuleGroup group, Findings findings) {
     lookForRates(rule.expression(), findings);
     if (rule instanceof Rule.Alerting) {
-      lookForCounters(rule.expression(), findings);
+      lookForCounters(rule.expression(), false, findings);
     }
   }
 
@@ -67,8 +71,10 @@ final class CounterCheck implements RuleLint.Check {
 
   /**
    * Looks for counters that are compared as they are: what they once exceed they exceed for ever.
+   *
+   * @param hasUpperLimit whether the expression must exceed a constant
    */
-  private static void lookForCounters(Expr expression, Findings findings) {
+  private static void lookForCounters(Expr expression, boolean hasUpperLimit, Findings findings) {
     boolean asksForPresence =
         Trees.isCall(expression, PRESENCE)
             || (expression instanceof Aggregate aggregate
@@ -81,8 +87,7 @@ final class CounterCheck implements RuleLint.Check {
       return;
     }
     if (expression instanceof VectorSelector selector
-        && COUNTER.matcher(selector.metric()).matches()
-        && !MISNAMED.contains(selector.metric())) {
+        && isCounter(selector.metric(), hasUpperLimit, findings.context())) {
       findings.add(
           "counter-without-rate",
           selector,
@@ -90,7 +95,31 @@ final class CounterCheck implements RuleLint.Check {
               + " is a counter; once it exceeds a threshold, it stays above it until it resets",
           "rate(" + PromqlEngine.format(selector) + "[5m])");
     }
-    expression.children().forEach(each -> lookForCounters(each, findings));
+    if (expression instanceof Binary binary) {
+      lookAtOperands(binary, findings);
+    } else {
+      expression.children().forEach(each -> lookForCounters(each, hasUpperLimit, findings));
+    }
+  }
+
+  private static void lookAtOperands(Binary binary, Findings findings) {
+    String symbol = binary.operator().symbol();
+    lookForCounters(
+        binary.left(), symbol.startsWith(">") && !Trees.isVector(binary.right()), findings);
+    // A guard such as "and requests_total > 100" is meant to stay true.
+    if (!symbol.equals("and") && !symbol.equals("unless")) {
+      lookForCounters(
+          binary.right(), symbol.startsWith("<") && !Trees.isVector(binary.left()), findings);
+    }
+  }
+
+  /** Many gauges end in _total too, so the suffix needs a second indication. */
+  private static boolean isCounter(String metric, boolean hasUpperLimit, LintContext context) {
+    if (!COUNTER.matcher(metric).matches() || MISNAMED.matcher(metric).matches()) {
+      return false;
+    }
+    return context.isUsedAsCounter(metric)
+        || (!context.isRecorded(metric) && (hasUpperLimit || EVENTS.matcher(metric).matches()));
   }
 
   /** A counter less its own past is a rate by hand. */

@@ -9,17 +9,21 @@ import java.util.List;
 final class Findings {
 
   private final Places places;
-  private final long scrapeMillis;
+  private final LintContext context;
   private final List<Finding> into;
 
-  Findings(Places places, long scrapeMillis, List<Finding> into) {
+  Findings(Places places, LintContext context, List<Finding> into) {
     this.places = places;
-    this.scrapeMillis = scrapeMillis;
+    this.context = context;
     this.into = into;
   }
 
   long scrapeMillis() {
-    return scrapeMillis;
+    return context.scrapeMillis();
+  }
+
+  LintContext context() {
+    return context;
   }
 
   /** A mistake in the rule's expression. */

@@ -1,21 +1,21 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.promql.Expr.Aggregate;
-import java.util.ArrayList;
+import dev.skew.observe.lint.PossibleSeries.State;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.telemetry.Labels;
-import java.util.List;
+import dev.skew.observe.promql.Expr.Aggregate;
+import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.promql.ValueType;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-import dev.skew.observe.promql.ValueType;
-import dev.skew.observe.lint.PossibleSeries.State;
-import dev.skew.observe.promql.Expr.Call;
-import dev.skew.observe.promql.Mode;
 
 /** Derives the possible series of a function call or aggregation from those of its arguments. */
 final class FunctionCoverage {
@@ -48,9 +48,7 @@ final class FunctionCoverage {
       case "absent", "absent_over_time" ->
           input.withState(isEmpty ? State.ABSENT : input.state()).withLabels(null);
       case "scalar" -> // NaN without series
-          input
-              .withState(isEmpty ? State.ABSENT : input.state())
-              .withLabels(Set.of(Labels.EMPTY));
+          input.withState(isEmpty ? State.ABSENT : input.state()).withLabels(Set.of(Labels.EMPTY));
       case "histogram_quantile", "histogram_fraction" -> input.map(each -> each.with("le", ""));
       case "label_replace", "label_join" -> relabel(call, input);
       default -> input;

@@ -1,11 +1,12 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 import java.util.Locale;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.stream.Stream;
+
 /**
  * A part of an expression that cannot return data.
  *

@@ -5,10 +5,11 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The series that an expression could return for any sample values.
  *

@@ -4,6 +4,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 
@@ -20,7 +21,14 @@ final class QuantileCheck implements RuleLint.Check {
 
   private static void look(Call call, Findings findings) {
     Expr buckets = call.arguments().get(1);
-    if (!LabelSet.of(buckets).mayHave("le")) {
+    // Native histograms have neither _bucket series nor an le label.
+    boolean isClassic =
+        Trees.all(buckets)
+            .anyMatch(
+                each ->
+                    each instanceof VectorSelector selector
+                        && selector.metric().contains("_bucket"));
+    if (isClassic && !LabelSet.of(buckets).mayHave("le")) {
       findings.add(
           "no-buckets",
           buckets,

@@ -1,7 +1,10 @@
 package dev.skew.observe.lint;
 
+import dev.skew.observe.alert.SkippedRule;
+import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.ArrayList;
 import java.util.List;
+
 /**
  * Whether the available series can exercise a rule or query.
  *
@@ -20,8 +23,13 @@ public record RuleCoverage(boolean isTestable, boolean firesWithoutData, List<Ga
 
   /** The gaps in words; empty if there are none. */
   public String reason() {
+    return reason(List.of());
+  }
+
+  /** The same, naming the skipped rule that would have recorded a missing metric. */
+  public String reason(List<SkippedRule> skipped) {
     List<String> parts = new ArrayList<>();
-    gaps.stream().limit(MAX_GAPS_SHOWN).forEach(gap -> parts.add(gap.message()));
+    gaps.stream().limit(MAX_GAPS_SHOWN).forEach(gap -> parts.add(describe(gap, skipped)));
     if (gaps.size() > MAX_GAPS_SHOWN) {
       parts.add("and " + (gaps.size() - MAX_GAPS_SHOWN) + " more");
     }
@@ -29,5 +37,14 @@ public record RuleCoverage(boolean isTestable, boolean firesWithoutData, List<Ga
       parts.add("any result only reflects the missing data");
     }
     return String.join("; ", parts);
+  }
+
+  private static String describe(Gap gap, List<SkippedRule> skipped) {
+    String metric = gap.expression() instanceof VectorSelector selector ? selector.metric() : "";
+    return skipped.stream()
+        .filter(rule -> rule.name().equals(metric))
+        .findFirst()
+        .map(rule -> gap.selector() + " matches no series (" + rule + ")")
+        .orElseGet(gap::message);
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Looks at rules, and at queries, with all checks that are about them. */
 public final class RuleLint {
@@ -17,6 +18,8 @@ public final class RuleLint {
       List.of(
           new ConditionCheck(),
           new PartnerCheck(),
+          new MatchingCheck(),
+          new RangeCheck(),
           new CounterCheck(),
           new WindowCheck(),
           new QuantileCheck(),
@@ -42,10 +45,15 @@ public final class RuleLint {
    * @param scrapeMillis between two samples of a series
    */
   public static List<Finding> findings(RuleFile file, long scrapeMillis) {
+    return findings(file, new LintContext(scrapeMillis, file.groups(), Set.of()));
+  }
+
+  /** The same for a file that is part of a set. */
+  public static List<Finding> findings(RuleFile file, LintContext context) {
     List<Finding> found = new ArrayList<>();
     for (RuleGroup group : file.groups()) {
       for (Rule rule : group.rules()) {
-        found.addAll(findings(rule, group, scrapeMillis));
+        found.addAll(findings(CHECKS, rule, group, Places.of(rule), context));
       }
     }
     found.sort(Comparator.comparing(Finding::problem));
@@ -54,7 +62,12 @@ public final class RuleLint {
 
   /** Those of one rule of a group. */
   public static List<Finding> findings(Rule rule, RuleGroup group, long scrapeMillis) {
-    return findings(CHECKS, rule, group, Places.of(rule), scrapeMillis);
+    return findings(
+        CHECKS,
+        rule,
+        group,
+        Places.of(rule),
+        new LintContext(scrapeMillis, List.of(group), Set.of()));
   }
 
   /**
@@ -65,13 +78,18 @@ public final class RuleLint {
   public static List<Finding> findings(Expr expression, String text, long scrapeMillis) {
     Rule query = new Rule.Recording("", expression, Labels.EMPTY, Map.of());
     RuleGroup group = new RuleGroup("", "", scrapeMillis, 0, 0, List.of(query));
-    return findings(OF_QUERIES, query, group, Places.of(text), scrapeMillis);
+    return findings(
+        OF_QUERIES,
+        query,
+        group,
+        Places.of(text),
+        new LintContext(scrapeMillis, List.of(), Set.of()));
   }
 
   private static List<Finding> findings(
-      List<Check> checks, Rule rule, RuleGroup group, Places places, long scrapeMillis) {
+      List<Check> checks, Rule rule, RuleGroup group, Places places, LintContext context) {
     List<Finding> found = new ArrayList<>();
-    Findings findings = new Findings(places, scrapeMillis, found);
+    Findings findings = new Findings(places, context, found);
     checks.forEach(check -> check.look(rule, group, findings));
     return found;
   }

@@ -1,30 +1,31 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.alert.AlertTransition;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import dev.skew.observe.promql.Expr.Binary;
-import java.util.Collection;
-import java.util.Deque;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.PossibleSeries.State;
 import dev.skew.observe.promql.Expr;
-import java.util.HashMap;
+import dev.skew.observe.promql.Expr.Aggregate;
+import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.telemetry.Series;
-import dev.skew.observe.telemetry.SeriesSource;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.lint.PossibleSeries.State;
-import dev.skew.observe.promql.Expr.Call;
 
 /**
  * Determines whether a set of series can exercise rules and queries.
@@ -78,6 +79,11 @@ public final class SelectorCoverage {
         result.state().isTestable(), result.state().isSpurious(), result.gaps());
   }
 
+  /** The label sets that a rule's expression can return; empty if they are not known. */
+  Optional<Set<Labels>> labels(Rule rule) {
+    return Optional.ofNullable(analyze(rule.expression()).labels()).filter(all -> !all.isEmpty());
+  }
+
   /** The rules whose output an expression reads, directly or indirectly, nearest first. */
   public List<Rule> dependencies(Expr expression) {
     Set<Rule> found = new LinkedHashSet<>();
@@ -126,7 +132,8 @@ public final class SelectorCoverage {
 
   private PossibleSeries select(VectorSelector selector) {
     Set<Labels> family = new TreeSet<>(named(seriesByMetric, selector));
-    PossibleSeries result = matching(new PossibleSeries(State.MEASURED, family, List.of()), selector);
+    PossibleSeries result =
+        matching(new PossibleSeries(State.MEASURED, family, List.of()), selector);
     PossibleSeries written = PossibleSeries.empty(List.of());
     for (Rule writer : named(writersByMetric, selector)) {
       if (mayWrite(writer, selector)) {

@@ -1,19 +1,20 @@
 package dev.skew.observe.lint;
 
+import dev.skew.kernel.text.Nearest;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.stream.Collectors;
-import dev.skew.observe.telemetry.LabelMatcher;
-import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Locale;
-import dev.skew.kernel.text.Nearest;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import dev.skew.observe.promql.Expr.VectorSelector;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Explains why a selector matches no series. */
 final class SelectorDiagnosis {
 

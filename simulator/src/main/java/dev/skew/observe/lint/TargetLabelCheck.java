@@ -46,7 +46,9 @@ final class TargetLabelCheck implements RuleLint.Check {
       return;
     }
     List<String> unknown =
-        aggregate.grouping().labels().stream().filter(name -> !OF_TARGETS.contains(name)).toList();
+        aggregate.grouping().labels().stream()
+            .filter(name -> !OF_TARGETS.contains(name) && !findings.context().isTargetLabel(name))
+            .toList();
     if (!unknown.isEmpty()) {
       findings.add(
           "no-such-label",

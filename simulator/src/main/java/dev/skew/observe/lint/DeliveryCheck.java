@@ -1,0 +1,126 @@
+package dev.skew.observe.lint;
+
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.Route;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds alerting rules whose alerts would reach no one, without evaluating them. */
+public final class DeliveryCheck {
+
+  private static final long YEAR_MILLIS = Duration.ofDays(366).toMillis();
+
+  /** Shares no factor with a week, so samples spread over all times of the week. */
+  private static final long YEAR_STEP_MILLIS = Duration.ofMinutes(251).toMillis();
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  private final Routing routing;
+  private final SelectorCoverage coverage;
+
+  public DeliveryCheck(Routing routing, SelectorCoverage coverage) {
+    this.routing = routing;
+    this.coverage = coverage;
+  }
+
+  /** Why no alert of a rule is delivered in a run; empty if one may be. */
+  public Optional<String> during(Rule.Alerting rule, long fromMillis, long toMillis) {
+    Set<Labels> alerts = alerts(rule);
+    Set<String> unknown = undecidedLabels(alerts);
+    if (coverage.labels(rule).isPresent()) {
+      unknown.retainAll(rule.labels().keySet()); // only templates are left open
+    }
+    return unknown.isEmpty()
+        ? blocked(alerts, fromMillis, toMillis, MINUTE_MILLIS)
+        : Optional.empty();
+  }
+
+  /**
+   * Why no alert of a rule is delivered within a year. The reason names any labels that production
+   * alerts may have in addition and that would select another route.
+   */
+  public Optional<String> always(Rule.Alerting rule, long fromMillis) {
+    Set<Labels> alerts = alerts(rule);
+    Set<String> unknown = undecidedLabels(alerts);
+    String condition =
+        unknown.isEmpty()
+            ? ""
+            : " (unless its " + String.join(" or ", unknown) + " label selects another route)";
+    return blocked(alerts, fromMillis, fromMillis + YEAR_MILLIS, YEAR_STEP_MILLIS)
+        .map(reason -> reason + condition);
+  }
+
+  /** The time intervals that limit the delivery of a rule's alerts. */
+  public List<String> timeLimits(Rule.Alerting rule) {
+    return alerts(rule).stream()
+        .flatMap(alert -> routing.mutedAtOtherTimes(alert).stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The label sets of a rule's alerts, reduced to the labels that are known and that routes read.
+   */
+  private Set<Labels> alerts(Rule.Alerting rule) {
+    Set<String> routed = new TreeSet<>();
+    collectUndecided(routing.root(), Labels.EMPTY, routed);
+    Set<Labels> alerts = new TreeSet<>();
+    for (Labels series : coverage.labels(rule).orElse(Set.of(Labels.EMPTY))) {
+      Map<String, String> labels = series.withoutName().toMap();
+      rule.labels().forEach((name, text) -> labels.put(name, text.isConstant() ? text.text() : ""));
+      labels.put(AlertTransition.ALERT_NAME, rule.name());
+      alerts.add(Labels.of(labels).keeping(routed));
+    }
+    return alerts;
+  }
+
+  private Set<String> undecidedLabels(Set<Labels> alerts) {
+    Set<String> names = new TreeSet<>();
+    alerts.forEach(alert -> collectUndecided(routing.root(), alert, names));
+    return names;
+  }
+
+  /**
+   * Adds the missing labels on which the route depends, and returns whether it matches for sure.
+   */
+  private static boolean collectUndecided(Route route, Labels alert, Set<String> names) {
+    if (route.matchers().stream()
+        .anyMatch(each -> alert.has(each.name()) && !each.matches(alert))) {
+      return false;
+    }
+    List<String> missing =
+        route.matchers().stream().map(LabelMatcher::name).filter(name -> !alert.has(name)).toList();
+    names.addAll(missing);
+    for (Route child : route.routes()) {
+      if (collectUndecided(child, alert, names) && !child.isContinued()) {
+        break;
+      }
+    }
+    return missing.isEmpty();
+  }
+
+  private Optional<String> blocked(Set<Labels> alerts, long fromMillis, long toMillis, long step) {
+    Set<String> reasons = new LinkedHashSet<>();
+    for (Labels alert : alerts) {
+      long lastMillis = routing.mutedAtOtherTimes(alert).isEmpty() ? fromMillis : toMillis;
+      for (long atMillis = fromMillis; atMillis <= lastMillis; atMillis += step) {
+        List<Undelivered> undelivered = routing.undelivered(alert, atMillis, List.of());
+        if (undelivered.isEmpty()) {
+          return Optional.empty();
+        }
+        undelivered.forEach(each -> reasons.add(each.message()));
+      }
+    }
+    return Optional.of(String.join("; ", reasons));
+  }
+}
