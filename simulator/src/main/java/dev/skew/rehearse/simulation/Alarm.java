@@ -1,6 +1,8 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.template.AlertTemplate;
 import java.util.List;
 import java.util.Set;
 
@@ -37,5 +39,11 @@ public record Alarm(String alert, long fromNanos, long toNanos) {
   /** Whether alerts of a severity are for a person at once. */
   public static boolean isFor(String severity) {
     return !WAKES_NOBODY.contains(severity);
+  }
+
+  /** Whether the severity of a rule allows it to page. */
+  public static boolean mayBeRaisedBy(Rule.Alerting rule) {
+    AlertTemplate severity = rule.labels().get("severity");
+    return severity == null || isFor(severity.text());
   }
 }

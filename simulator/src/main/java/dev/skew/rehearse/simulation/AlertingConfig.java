@@ -38,6 +38,11 @@ public record AlertingConfig(
     return new AlertingConfig(rules, List.of(), Optional.empty());
   }
 
+  /** With the rules as a monitoring system evaluates them, which adapts the built-in ones. */
+  AlertingConfig evaluatedBy(Monitoring monitoring) {
+    return new AlertingConfig(monitoring.ruleGroups(), skipped, routing, ignored);
+  }
+
   /** The alerting rules, in file order. */
   public List<Rule.Alerting> alerts() {
     return rules.stream()
@@ -47,6 +52,7 @@ public record AlertingConfig(
         .toList();
   }
 
+  @Override
   public Optional<AlertingConfig> alerting() {
     return Optional.of(this);
   }

@@ -48,14 +48,22 @@ final class ClientBuilder {
     }
   }
 
+  /** Workloads at one address are clients of their own: their sessions and values must not mix. */
+  static NodeId clientId(String workload, NodeId address) {
+    return new NodeId(address.index(), workload + "-" + address.name());
+  }
+
   private void spawn(Workload workload, Topology.Node node, ClientHost host) {
-    String name = workload.name() + "-" + node.id().name();
-    // Workloads at one address are clients of their own: their sessions and values must not mix.
-    NodeId self = new NodeId(node.id().index(), name);
+    NodeId self = clientId(workload.name(), node.id());
+    String name = self.name();
     ClientCounters counters = new ClientCounters();
     cluster.addClientProcess(
         new ClientProcess(
-            node.id(), host.nextPlace(), workload.name(), destination(workload), counters));
+            node.id(),
+            host.nextPlace(),
+            workload.name(),
+            destination(scenario, workload),
+            counters));
     ClientSetup setup =
         new ClientSetup(
             self,
@@ -76,10 +84,10 @@ final class ClientBuilder {
     }
   }
 
-  private String destination(Workload workload) {
-    ServiceObservation services = cluster.services();
-    return workload.target() == Workload.Target.SERVICES && services != null
-        ? services.graph().entry()
+  static String destination(Scenario scenario, Workload workload) {
+    List<String> services = scenario.machinery().services().serviceNames();
+    return workload.target() == Workload.Target.SERVICES && !services.isEmpty()
+        ? services.get(0)
         : workload.target().role().label();
   }
 

@@ -24,7 +24,7 @@ final class ExpectationJudge {
   private final Meter meter;
   private final Verdicts verdicts;
   private final Workload.@Nullable Target target;
-  private final String clients;
+  private final WorkloadScope clients;
   private final List<Workload> workloads;
   private final long startNanos;
   private final long endNanos;
@@ -55,7 +55,7 @@ final class ExpectationJudge {
     this.verdicts = verdicts;
     this.workloads = scenario.workloads();
     this.target = scenario.targetOf(expectation.workload());
-    this.clients = expectation.workload() == null ? "" : expectation.workload() + "-";
+    this.clients = WorkloadScope.of(scenario, expectation.workload());
     long endOfRunNanos = scenario.duration().toNanos();
     this.startNanos = expectation.span().start().toNanos();
     this.endNanos =
@@ -108,9 +108,9 @@ final class ExpectationJudge {
     return meter.followsSteps();
   }
 
-  /** Whether an operation is of the workload that the expectation is about; names begin with it. */
+  /** Whether an operation is of the workload that the expectation is about. */
   boolean concerns(Invocation invocation) {
-    return clients.isEmpty() || invocation.client().name().startsWith(clients);
+    return clients.includes(invocation);
   }
 
   void begin() {
@@ -149,7 +149,7 @@ final class ExpectationJudge {
     }
   }
 
-  Report.ExpectationResult judge(boolean stopped, long stoppedNanos) {
+  Report.ExpectationResult judge(boolean stopped, long stoppedNanos, TelemetryWatch telemetry) {
     String what = Sentences.of(expectation);
     Report.Scope scope =
         expectation.seeds() == Expectation.Seeds.EVERY
@@ -187,7 +187,15 @@ final class ExpectationJudge {
     boolean open = stoppedNanos < endNanos;
     String detail =
         Double.isNaN(shown) ? meter.excuse() : (open ? "so far " : "was ") + show(shown);
-    return new Report.ExpectationResult(what, met, detail, open ? Report.Scope.NO_SEED : scope);
+    Report.ExpectationResult result =
+        new Report.ExpectationResult(what, met, detail, open ? Report.Scope.NO_SEED : scope);
+    return meter
+        .error()
+        .filter(error -> Double.isNaN(shown))
+        .map(Caveat::notTested)
+        .or(() -> telemetry.caveat(expectation.probe(), value, startNanos, endNanos, stoppedNanos))
+        .map(caveat -> caveat.applyTo(result))
+        .orElse(result);
   }
 
   /** Measures count the violations of all targets, so an invariant that holds states its scope. */

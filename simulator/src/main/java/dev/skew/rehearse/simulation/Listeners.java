@@ -44,4 +44,9 @@ public record Listeners(List<RunListener> all) implements RunListener {
   public List<RuleGroup> ruleGroups() {
     return all.stream().flatMap(listener -> listener.ruleGroups().stream()).toList();
   }
+
+  @Override
+  public Optional<AlertingConfig> alerting() {
+    return all.stream().flatMap(listener -> listener.alerting().stream()).findFirst();
+  }
 }

@@ -6,6 +6,7 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes one measure over one span of a run. It is told only what happens within its span, and must
@@ -62,6 +63,11 @@ interface Meter {
   /** What a report says where there is no number, which {@link #value} tells by {@code NaN}. */
   default String excuse() {
     return "no data";
+  }
+
+  /** Why a value could not be computed, if that has happened. */
+  default Optional<String> error() {
+    return Optional.empty();
   }
 
   /** A meter of what clients are told. */

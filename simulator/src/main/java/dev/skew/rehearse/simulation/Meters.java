@@ -12,8 +12,8 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Invocation;
 import java.util.List;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Makes the meter for each measure. */
@@ -24,7 +24,7 @@ final class Meters {
   private final Cluster cluster;
   private final Watches watches;
   private final Verdicts verdicts;
-  private final Supplier<List<Alarm>> alarms;
+  private final TelemetryWatch telemetry;
   private final int exactSamples;
 
   /** What is followed anyway, whoever measures. */
@@ -39,13 +39,22 @@ final class Meters {
       Cluster cluster,
       Watches watches,
       Verdicts verdicts,
-      Supplier<List<Alarm>> alarms,
+      TelemetryWatch telemetry,
       int exactSamples) {
     this.exactSamples = exactSamples;
     this.cluster = cluster;
     this.watches = watches;
     this.verdicts = verdicts;
-    this.alarms = alarms;
+    this.telemetry = telemetry;
+  }
+
+  /** A meter that counts only the service events caused by the operations in scope. */
+  Meter of(Measure measure, WorkloadScope scope) {
+    ServiceObservation services = cluster.services();
+    boolean countsEvents = measure == Measure.RETRY_AMPLIFICATION || measure == Measure.WASTED_WORK;
+    return services != null && countsEvents
+        ? new ServiceMeters(services, exactSamples, scope.trackRequests(cluster)).of(measure)
+        : of(measure);
   }
 
   Meter of(Measure measure) {
@@ -78,8 +87,7 @@ final class Meters {
       case FAILED_TIME -> degradation(DegradationMeter::failedSeconds);
       case DEGRADED_TIME -> degradation(DegradationMeter::degradedSeconds);
       case LONGEST_OUTAGE -> degradation(meter -> meter.longestUnpagedSeconds(List.of()));
-      case LONGEST_UNPAGED_OUTAGE ->
-          degradation(meter -> meter.longestUnpagedSeconds(alarms.get()));
+      case LONGEST_UNPAGED_OUTAGE -> longestUnpagedOutage();
       case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap();
       case WRITE_P50 -> latency(true, 0.5);
       case WRITE_P99 -> latency(true, 0.99);
@@ -145,6 +153,15 @@ final class Meters {
 
   private static Meter availability(Predicate<Invocation> choice) {
     return OperationMeters.availability((asked, end) -> choice.test(asked));
+  }
+
+  private Meter longestUnpagedOutage() {
+    LongFunction<List<Alarm>> pages = telemetry.pages();
+    return degradation(
+        meter ->
+            meter.outages().isEmpty()
+                ? 0
+                : meter.longestUnpagedSeconds(pages.apply(cluster.queue().nowNanos())));
   }
 
   private Meter degradation(ToDoubleFunction<DegradationMeter> value) {
@@ -222,7 +239,9 @@ final class Meters {
 
   private Meter ofServices(Measure measure) {
     ServiceObservation services = cluster.services();
-    return services == null ? NOTHING : new ServiceMeters(services, exactSamples).of(measure);
+    return services == null
+        ? NOTHING
+        : new ServiceMeters(services, exactSamples, request -> true).of(measure);
   }
 
   private Meter ofReplication(Measure measure) {

@@ -42,6 +42,10 @@ final class MonitoringPool {
     return created;
   }
 
+  void add(Onlooker onlooker) {
+    onlookers.add(onlooker);
+  }
+
   List<Onlooker> onlookers() {
     return List.copyOf(onlookers);
   }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** All who look on during a run and measure: one judge an expectation, one meter a measure. */
 final class Observers implements StepObserver {
@@ -78,6 +77,7 @@ final class Observers implements StepObserver {
   private final Nemesis nemesis;
   private final Meters.Watches watches;
   private final Verdicts verdicts;
+  private final TelemetryWatch telemetry;
   private final List<ExpectationJudge> judges = new ArrayList<>();
   private final Map<Measure, Meter> reported = new EnumMap<>(Measure.class);
   private final List<Meter> meters;
@@ -95,8 +95,8 @@ final class Observers implements StepObserver {
       Nemesis nemesis,
       Scenario scenario,
       Verdicts verdicts,
-      TelemetryWatch telemetry,
-      Supplier<List<Alarm>> alarms) {
+      TelemetryWatch telemetry) {
+    this.telemetry = telemetry;
     this.cluster = cluster;
     this.nemesis = nemesis;
     this.verdicts = verdicts;
@@ -110,7 +110,11 @@ final class Observers implements StepObserver {
             new LieWatch());
     Meters makes =
         new Meters(
-            cluster, watches, verdicts, alarms, scenario.machinery().retention().quantileSamples());
+            cluster,
+            watches,
+            verdicts,
+            telemetry,
+            scenario.machinery().retention().quantileSamples());
     for (Expectation expectation : scenario.expect()) {
       judges.add(judge(expectation, makes, telemetry, verdicts, scenario));
     }
@@ -235,7 +239,11 @@ final class Observers implements StepObserver {
   }
 
   List<Report.ExpectationResult> judge(boolean stopped, long atNanos) {
-    return judges.stream().map(judge -> judge.judge(stopped, atNanos)).toList();
+    telemetry.releaseAudit();
+    List<Report.ExpectationResult> results =
+        judges.stream().map(judge -> judge.judge(stopped, atNanos, telemetry)).toList();
+    telemetry.releaseAudit();
+    return results;
   }
 
   /** What every report holds, by name; without what has no number. */
@@ -323,6 +331,7 @@ final class Observers implements StepObserver {
         judge.meterAt(completion.atNanos()).onCompleted(invocation, completion);
       }
     }
+    verdicts.endCompletion();
   }
 
   private static ExpectationJudge judge(
@@ -333,7 +342,7 @@ final class Observers implements StepObserver {
       Scenario scenario) {
     Meter meter = atNanos -> 0;
     if (expectation.probe() instanceof Probe.OfMeasure probe) {
-      meter = meters.of(probe.measure());
+      meter = meters.of(probe.measure(), WorkloadScope.of(scenario, expectation.workload()));
     } else if (expectation.probe() instanceof Probe.OfEvent probe) {
       meter =
           ConsensusMeters.events(TraceEvent.class, new EventFilter(probe.kind(), probe.where()));

@@ -100,7 +100,7 @@ final class ReplicaMeters {
 
   private Meter staleReadShare() {
     return new Meter.OfCompletions() {
-      private double before;
+      private long stale;
       private long reads;
 
       @Override
@@ -109,20 +109,16 @@ final class ReplicaMeters {
       }
 
       @Override
-      public void begin(long atNanos) {
-        before = verdicts.violations("read-your-writes");
-      }
-
-      @Override
       public void onCompleted(Invocation invocation, Completion completion) {
         if (!OperationMeters.isWrite(invocation) && completion.outcome() == Outcome.OK) {
           reads++;
+          stale += verdicts.isStaleRead() ? 1 : 0;
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return reads == 0 ? 0 : (verdicts.violations("read-your-writes") - before) / reads;
+        return reads == 0 ? 0 : (double) stale / reads;
       }
     };
   }

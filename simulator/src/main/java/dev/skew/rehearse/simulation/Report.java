@@ -88,12 +88,29 @@ public record Report(
    *
    * @param what the expectation as a person would say it
    * @param detail why it was met or not: the value found, and when
+   * @param untested whether the run could not exercise it, in which case it is not met
    */
-  public record ExpectationResult(String what, boolean met, String detail, Scope scope) {
+  public record ExpectationResult(
+      String what, boolean met, String detail, Scope scope, boolean untested) {
+
+    private static final String NOT_TESTED = "not tested: ";
+
+    public ExpectationResult(String what, boolean met, String detail, Scope scope) {
+      this(what, met, detail, scope, false);
+    }
+
+    static ExpectationResult notTested(String what, String reason, Scope scope) {
+      return new ExpectationResult(what, false, NOT_TESTED + reason, scope, true);
+    }
+
+    /** The detail, for output that shows the status separately. */
+    public String reason() {
+      return detail.startsWith(NOT_TESTED) ? detail.substring(NOT_TESTED.length()) : detail;
+    }
 
     /** Whether this alone makes the run a failed one. */
     public boolean failsTheRun() {
-      return !met && scope == Scope.EVERY_SEED;
+      return untested ? scope != Scope.NO_SEED : !met && scope == Scope.EVERY_SEED;
     }
   }
 

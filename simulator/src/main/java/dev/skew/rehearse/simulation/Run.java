@@ -102,8 +102,7 @@ public final class Run implements AutoCloseable {
     this.nemesis =
         new Nemesis(cluster.queue(), cluster.trace(), seed, new FaultPort(cluster, seed));
     TelemetryWatch telemetry = new TelemetryWatch(request, listener, timeline);
-    this.observers =
-        new Observers(cluster, nemesis, scenario, verdicts, telemetry, listener::alarms);
+    this.observers = new Observers(cluster, nemesis, scenario, verdicts, telemetry);
     for (Expectation expectation : scenario.expect()) {
       if (expectation.probe() instanceof Probe.OfInvariant probe
           && probe.verdict() != Expectation.Verdict.HOLDS) {
@@ -323,6 +322,7 @@ public final class Run implements AutoCloseable {
 
   private void onViolation(Workload.Target target, Violation violation) {
     Invariant invariant = invariant(violation);
+    verdicts.onViolation(invariant);
     if (!invariant.isAlwaysJudged() && !isNamed(invariant, target)) {
       return; // a guarantee that nobody asked for: counted, not listed
     }

@@ -1,10 +1,13 @@
 package dev.skew.rehearse.simulation;
 
-import java.util.ArrayList;
-import dev.skew.observe.telemetry.Labels;
-import java.util.List;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
 /** Selector coverage of simulated runs. */
 public final class RunCoverage {
 
@@ -22,6 +25,13 @@ public final class RunCoverage {
         .series()
         .select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)
         .forEach(each -> all.add(each.labels()));
+    all.addAll(
+        monitoring.relabeled(
+            target ->
+                FailureSeries.of(
+                    ScrapeJob.valueOf(target.get("job").toUpperCase(Locale.ROOT)),
+                    monitoring.scenario(),
+                    target.get("instance").split(":", 2)[0])));
     return all;
   }
 }

@@ -30,7 +30,7 @@ public interface RunListener {
     return List.of();
   }
 
-  /** Whom it has called so far; asked when it is judged whether somebody heard of an outage. */
+  /** Its own pages so far. They count only if the listener provides no alert rules. */
   default List<Alarm> alarms() {
     return List.of();
   }
@@ -41,5 +41,10 @@ public interface RunListener {
    */
   default List<RuleGroup> ruleGroups() {
     return List.of();
+  }
+
+  /** The rules and routing for expectations; takes precedence over {@link #ruleGroups}. */
+  default Optional<AlertingConfig> alerting() {
+    return Optional.empty();
   }
 }

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /** Measures of services: what their users get, and what it costs. */
 final class ServiceMeters {
@@ -28,8 +29,10 @@ final class ServiceMeters {
 
   private final ServiceObservation services;
   private final int exactSamples;
+  private final LongPredicate isInScope;
 
-  ServiceMeters(ServiceObservation services, int exactSamples) {
+  ServiceMeters(ServiceObservation services, int exactSamples, LongPredicate isInScope) {
+    this.isInScope = isInScope;
     this.exactSamples = exactSamples;
     this.services = services;
   }
@@ -94,6 +97,7 @@ final class ServiceMeters {
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.AttemptSent attempt
+            && isInScope.test(attempt.request())
             && services.graph().isBottom(attempt.edge().to())) {
           sent++;
         }
@@ -146,7 +150,9 @@ final class ServiceMeters {
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
-        if (event instanceof ServiceEvent.WorkDone work && work.request() >= 0) {
+        if (event instanceof ServiceEvent.WorkDone work
+            && work.request() >= 0
+            && isInScope.test(work.request())) {
           Long soFar = open.get(work.request());
           if (soFar == null) {
             wastedNanos += work.workNanos();

@@ -1,20 +1,24 @@
 package dev.skew.rehearse.simulation;
 
-import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlQueryException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Expectation.Condition;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,10 @@ final class TelemetryWatch {
   private final Map<String, Integer> begun = new HashMap<>();
   private final Set<String> expected = new HashSet<>(); // never iterated
   private @Nullable Monitoring monitoring;
-  private boolean hasQueries;
+  private @Nullable RuleErrors errors;
+  private @Nullable AlertAudit audit;
+  private long auditNanos;
+  private boolean needsMonitoring;
 
   /**
    * @param listener whose rules it takes; the shipped ones where there are none
@@ -44,15 +51,89 @@ final class TelemetryWatch {
 
   /** Nobody looks where no meter was asked for. */
   void attach(MonitoringPool pool) {
-    if (hasQueries || !expected.isEmpty()) {
-      monitoring = pool.withRules(rules());
+    if (needsMonitoring || !expected.isEmpty()) {
+      monitoring = pool.withRules(config().rules());
       monitoring.subscribe(this::onTransition);
+      errors = new RuleErrors(monitoring);
+      pool.add(errors);
     }
   }
 
-  private List<RuleGroup> rules() {
+  private AlertingConfig config() {
     List<RuleGroup> own = listener.ruleGroups();
-    return own.isEmpty() ? request.scenario().model().rules() : own;
+    return listener
+        .alerting()
+        .orElseGet(
+            () -> AlertingConfig.of(own.isEmpty() ? request.scenario().model().rules() : own));
+  }
+
+  private AlertAudit audit(long nowNanos) {
+    if (audit == null || auditNanos != nowNanos) {
+      audit = new AlertAudit(monitoring(), config(), Objects.requireNonNull(errors), nowNanos);
+      auditNanos = nowNanos;
+    }
+    return audit;
+  }
+
+  /** Requests monitoring, and returns the pages delivered up to a given time. */
+  LongFunction<List<Alarm>> pages() {
+    needsMonitoring = true;
+    return nowNanos -> hasOwnPager() ? listener.alarms() : audit(nowNanos).alarms();
+  }
+
+  private boolean hasOwnPager() {
+    return listener.alerting().isEmpty()
+        && listener.ruleGroups().isEmpty()
+        && !listener.alarms().isEmpty();
+  }
+
+  /** What overrides or qualifies the comparison of an expectation's value. */
+  Optional<Caveat> caveat(Probe probe, double value, long fromNanos, long toNanos, long nowNanos) {
+    if (monitoring == null) {
+      return Optional.empty();
+    }
+    boolean isWarmingUp =
+        nowNanos < toNanos
+            && (monitoring.targets().stream().anyMatch(target -> target.lastScrape() == null)
+                || monitoring.rules().stream()
+                    .anyMatch(rule -> rule.evaluatedAtMillis().isEmpty()));
+    if (isWarmingUp) {
+      return Optional.empty();
+    }
+    AlertGate gate =
+        new AlertGate(
+            audit(nowNanos),
+            config().evaluatedBy(monitoring()),
+            monitoring().dates(),
+            fromNanos,
+            toNanos);
+    if (probe instanceof Probe.OfAlert alert) {
+      return gate.alert(alert, value);
+    }
+    if (probe instanceof Probe.OfMetric metric) {
+      Expr query = parse(metric.expression());
+      return audit(nowNanos).untested(query, fromNanos, toNanos).map(Caveat::notTested);
+    }
+    return probe instanceof Probe.OfMeasure measure
+            && measure.measure() == Measure.LONGEST_UNPAGED_OUTAGE
+            && !hasOwnPager()
+        ? gate.paging(measure.condition())
+        : Optional.empty();
+  }
+
+  /** Frees the analysis behind the caveats, which a live run would otherwise retain. */
+  void releaseAudit() {
+    audit = null;
+  }
+
+  /**
+   * A scenario's queries use the default job names, even if a profile from outside renames them.
+   */
+  private Expr parse(String expression) {
+    Scenario scenario = request.scenario();
+    boolean isExternal = scenario.monitoring().source().isPresent();
+    return Monitoring.newEngine()
+        .parse(isExternal ? new BuiltInQueries(scenario).adapt(expression) : expression);
   }
 
   private Monitoring monitoring() {
@@ -74,20 +155,7 @@ final class TelemetryWatch {
   /** Counts the incidents in which an alert began to fire. */
   Meter incidents(String alert) {
     expected.add(alert);
-    Set<String> known = RulePack.alertNames(rules());
-    return known.contains(alert)
-        ? new IncidentMeter(alert)
-        : new Meter() {
-          @Override
-          public double value(long atNanos) {
-            return Double.NaN;
-          }
-
-          @Override
-          public String excuse() {
-            return "no rule defines this alert" + Nearest.hint(alert, known);
-          }
-        };
+    return new IncidentMeter(alert);
   }
 
   /**
@@ -96,17 +164,17 @@ final class TelemetryWatch {
    * @param wanted of every series: one that misses it stands for all
    */
   Meter query(String expression, Condition wanted) {
-    hasQueries = true;
+    needsMonitoring = true;
     return new QueryMeter(expression, wanted);
   }
 
   private final class QueryMeter implements Meter {
     private final Expr expression;
     private final Condition wanted;
-    private String excuse = "no data";
+    private @Nullable String error;
 
     QueryMeter(String expression, Condition wanted) {
-      this.expression = Monitoring.newEngine().parse(expression);
+      this.expression = parse(expression);
       this.wanted = wanted;
     }
 
@@ -116,7 +184,7 @@ final class TelemetryWatch {
         long atMillis = monitoring().millisAt(atNanos);
         return shown(monitoring().engine().instant(expression, monitoring().series(), atMillis));
       } catch (PromqlQueryException e) {
-        excuse = String.valueOf(e.getMessage());
+        error = "the query failed to evaluate: " + e.getMessage();
         return Double.NaN;
       }
     }
@@ -136,8 +204,8 @@ final class TelemetryWatch {
     }
 
     @Override
-    public String excuse() {
-      return excuse;
+    public Optional<String> error() {
+      return Optional.ofNullable(error);
     }
   }
 

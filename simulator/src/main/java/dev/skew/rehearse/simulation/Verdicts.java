@@ -17,6 +17,25 @@ final class Verdicts {
 
   private final Map<Workload.Target, CheckSuite> suites = new EnumMap<>(Workload.Target.class);
 
+  private boolean isStaleRead;
+
+  void onViolation(Invariant invariant) {
+    isStaleRead |= invariant == Invariant.READ_YOUR_WRITES;
+  }
+
+  /**
+   * Whether the operation that is completing violated read-your-writes. Checkers see it before
+   * meters do.
+   */
+  boolean isStaleRead() {
+    return isStaleRead;
+  }
+
+  /** All meters have seen the completed operation. */
+  void endCompletion() {
+    isStaleRead = false;
+  }
+
   /** The checks of one kind of store and of its clients. */
   void add(Workload.Target target, CheckSuite suite) {
     suites.put(target, suite);

@@ -47,7 +47,7 @@ class TelemetryWatchTest {
 
   @Test
   void anAlertThatNobodyMayHearOfIsExpectedNotToFire() {
-    assertThat(resultOf("{ alert: VersionSkew, comparator: equal, value: 0 }").met()).isTrue();
+    assertThat(resultOf("{ alert: ForkDetected, comparator: equal, value: 0 }").met()).isTrue();
     assertThat(resultOf("{ alert: MemberWithoutLeader, comparator: equal, value: 0 }").met())
         .isFalse();
   }
@@ -59,7 +59,7 @@ class TelemetryWatchTest {
 
     assertThat(result.met()).isFalse();
     assertThat(result.detail())
-        .isEqualTo("no rule defines this alert; did you mean MemberWithoutLeader?");
+        .isEqualTo("not tested: no rule defines this alert; did you mean MemberWithoutLeader?");
   }
 
   @Test
@@ -106,9 +106,12 @@ class TelemetryWatchTest {
   void nothingComparesWithNoData() {
     assertThat(resultOf("{ metric: upp, comparator: not-equal, value: 0 }"))
         .isEqualTo(
-            new ExpectationResult("upp not-equal 0", false, "no data", Report.Scope.EVERY_SEED));
+            ExpectationResult.notTested(
+                "upp not-equal 0",
+                "upp matches no series (no target exports this metric; did you mean up?)",
+                Report.Scope.EVERY_SEED));
     assertThat(resultOf("{ metric: up / on (job) up, comparator: at-least, value: 0 }").detail())
-        .startsWith("found duplicate series");
+        .startsWith("not tested: the query failed to evaluate: found duplicate series");
   }
 
   @Test

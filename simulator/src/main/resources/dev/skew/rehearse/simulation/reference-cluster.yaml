@@ -1,0 +1,28 @@
+# A healthy cluster with every simulated system. reference-series.txt lists what it exports.
+name: reference-cluster
+duration: 50s
+topology:
+  nodes:
+    - { role: etcd, count: 3 }
+    - { role: store, count: 3 }
+    - { role: mysql, count: 3 }
+    - { role: service, service: api-gw }
+    - { role: service, service: svc-order }
+    - { role: service, service: database }
+    - { role: client }
+clocks:
+  default:
+    ntp: { minPoll: 64s, maxPoll: 64s }
+services:
+  graph:
+    - { name: api-gw }
+    - { name: svc-order }
+    - { name: database, stateful: true }
+  edges:
+    - { from: api-gw, to: svc-order, timeout: 2s }
+    - { from: svc-order, to: database, timeout: 1s }
+workloads:
+  - { name: config, target: consensus, open: { rate: 2/s }, mix: { write: 1 }, start: 5s }
+  - { name: carts, target: store, open: { rate: 2/s }, mix: { write: 1 }, start: 5s }
+  - { name: orders, target: replicas, open: { rate: 2/s }, mix: { write: 1 }, start: 5s }
+  - { name: shop, target: services, open: { rate: 2/s }, mix: { write: 1 }, start: 5s }
