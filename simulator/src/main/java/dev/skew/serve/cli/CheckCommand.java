@@ -1,15 +1,27 @@
 package dev.skew.serve.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,7 +35,11 @@ import picocli.CommandLine.Parameters;
       "",
       "Each error is reported with its file, line, column and field. The type of a file is detected"
           + " from its top-level keys. Alert rules are also linted for valid expressions that always"
-          + " fire or can never fire. The exit code is 2 for errors and 1 for lint findings only."
+          + " fire or can never fire. The exit code is 2 for errors and 1 for lint findings only.",
+      "",
+      "Rule files form one set. The command reports which alerts Skew can exercise, a profile that"
+          + " matches more of them, and, with an Alertmanager configuration, the alerts that reach"
+          + " no one. These reports do not affect the exit code."
     })
 final class CheckCommand implements Callable<Integer> {
 
@@ -34,11 +50,28 @@ final class CheckCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE",
-      arity = "1..*",
+      arity = "0..*",
       description =
-          "Scenarios, rules, rule tests, Alertmanager configurations, decisions or runbooks, as"
-              + " files or built-in names. May be preceded by the word rules or scenario.")
+          "Scenarios, rules, rule tests, Alertmanager configurations, profiles, decisions or"
+              + " runbooks, as files, directories or built-in names."
+              + " May be preceded by the word rules or scenario.")
   private List<Path> files = List.of();
+
+  @Option(names = "--rules", paramLabel = "FILE", description = "Same as a FILE argument.")
+  private List<Path> rules = List.of();
+
+  @Option(
+      names = {"--routing", "--alertmanager"},
+      paramLabel = "FILE",
+      description = "Alertmanager configuration through which to route the alerts.")
+  private @Nullable Path routing;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "List every alert.")
+  private boolean verbose;
+
+  @Mixin private ProfileOption profileOption = new ProfileOption();
 
   @Mixin private ModelOption model = new ModelOption();
 
@@ -47,9 +80,8 @@ final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--scrape",
       paramLabel = "T",
-      defaultValue = "15s",
-      description = "Scrape interval assumed by the rule linter (default: ${DEFAULT-VALUE}).")
-  private String scrape = "15s";
+      description = "Scrape interval assumed by the rule linter (default: the profile's, or 15s).")
+  private @Nullable String scrape;
 
   CheckCommand(Services services, Console console) {
     this.services = services;
@@ -58,19 +90,31 @@ final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    long scrapeMillis = scrapeMillis();
-    int problems = 0;
-    int findings = 0;
-    for (Path file : named()) {
-      CheckedFile checked = CheckedFile.check(file, services.parser(), model.value(), scrapeMillis);
-      problems += checked.problems().size();
-      findings += checked.findings().size();
-      if (format.isJson()) {
-        new JsonResults(console.out(), "").line(json -> write(json, checked));
-      } else {
-        write(checked);
+    CheckInputs inputs = new CheckInputs(named(), routing);
+    MonitoringProfile profile = profile(inputs);
+    List<CheckedFile> checked = check(inputs, profile);
+    CheckedRules set =
+        new CheckedRules(checked.stream().flatMap(each -> each.rules().stream()).toList(), profile);
+    inputs
+        .ignored()
+        .forEach(
+            file -> console.err().println("note: " + file + ": ignored; unknown type of file"));
+    if (format.isJson()) {
+      checked.forEach(
+          each -> new JsonResults(console.out(), "").line(json -> write(json, each, set)));
+    } else {
+      checked.forEach(this::write);
+      set.printCoverage(console.out(), verbose);
+      for (CheckedFile each : checked) {
+        each.routing()
+            .ifPresent(
+                read ->
+                    set.printDelivery(
+                        console.out(), each.file(), read, System.currentTimeMillis()));
       }
     }
+    int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
+    int findings = checked.stream().mapToInt(each -> each.findings().size()).sum();
     console.out().flush();
     if (problems > 0 && !format.isJson()) {
       console.err().println(Words.count(problems, "problem"));
@@ -78,14 +122,66 @@ final class CheckCommand implements Callable<Integer> {
     return problems > 0 ? ExitCode.BAD_INPUT : findings > 0 ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  /** Files tell by themselves what they are; who says it as well is right too. */
-  private List<Path> named() {
-    Path first = files.get(0);
-    boolean isKind = KINDS.contains(first.toString()) && !Files.exists(first);
-    return isKind && files.size() > 1 ? files.subList(1, files.size()) : files;
+  private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile)
+      throws BadInputException {
+    long scrapeMillis = scrapeMillis(profile);
+    Set<String> targetLabels = new TreeSet<>();
+    if (!profile.equals(MonitoringProfile.DEFAULT)) {
+      ReferenceSeries.of(profile).stream()
+          .filter(series -> series.metric().equals("up"))
+          .forEach(series -> targetLabels.addAll(series.names()));
+    }
+    List<CheckedFile> checked = new ArrayList<>();
+    for (CheckInputs.Input input : inputs.all()) {
+      checked.add(CheckedFile.check(input, services.parser(), model.value(), profile));
+    }
+    List<RuleGroup> groups =
+        checked.stream()
+            .flatMap(each -> each.rules().stream())
+            .flatMap(file -> file.groups().stream())
+            .toList();
+    LintContext context = new LintContext(scrapeMillis, groups, targetLabels);
+    return checked.stream()
+        .map(each -> each.withFindings(file -> RuleLint.findings(file, context)))
+        .toList();
   }
 
-  private long scrapeMillis() throws BadInputException {
+  /** The profile of the option, or else the only one among the files. */
+  private MonitoringProfile profile(CheckInputs inputs) throws BadInputException {
+    List<CheckInputs.Input> found =
+        inputs.all().stream().filter(each -> each.kind() == FileKind.PROFILE).toList();
+    boolean hasRules = inputs.all().stream().anyMatch(each -> each.kind() == FileKind.RULES);
+    if (profileOption.isGiven()) {
+      return profileOption.apply(ReferenceSeries.scenario(), console).monitoring();
+    }
+    if (found.size() != 1 || !hasRules) {
+      return MonitoringProfile.DEFAULT;
+    }
+    try {
+      MonitoringProfile profile =
+          MonitoringProfile.read(found.get(0).file().toString(), found.get(0).text());
+      console.err().println("note: checking the rules with --profile " + found.get(0).file());
+      return profile;
+    } catch (BadFileException e) {
+      return MonitoringProfile.DEFAULT; // the problems are reported with the file
+    }
+  }
+
+  /** Files tell by themselves what they are; who says it as well is right too. */
+  private List<Path> named() throws BadInputException {
+    List<Path> all = Stream.concat(files.stream(), rules.stream()).toList();
+    if (all.isEmpty() && routing == null) {
+      throw new BadInputException("missing FILE; name a file, directory or built-in to check");
+    }
+    boolean isKind =
+        all.size() > 1 && KINDS.contains(all.get(0).toString()) && !Files.exists(all.get(0));
+    return isKind ? all.subList(1, all.size()) : all;
+  }
+
+  private long scrapeMillis(MonitoringProfile profile) throws BadInputException {
+    if (scrape == null) {
+      return profile.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
+    }
     try {
       return Durations.parse(scrape);
     } catch (IllegalArgumentException e) {
@@ -95,13 +191,19 @@ final class CheckCommand implements Callable<Integer> {
 
   private void write(CheckedFile checked) {
     checked.problems().forEach(console.err()::println);
+    checked.notes().forEach(note -> console.out().println("note: " + note));
+    checked
+        .rules()
+        .ifPresent(
+            file -> file.skipped().forEach(rule -> console.out().println("warning: " + rule)));
     checked.findings().forEach(console.out()::println);
     if (checked.isFine()) {
       console.out().println(checked.file() + ": " + console.paint(Console.Paint.GOOD, "ok"));
     }
   }
 
-  private static void write(JsonGenerator json, CheckedFile checked) throws IOException {
+  private static void write(JsonGenerator json, CheckedFile checked, CheckedRules set)
+      throws IOException {
     json.writeStringField("file", checked.file().toString());
     json.writeArrayFieldStart("problems");
     for (String problem : checked.problems()) {
@@ -120,5 +222,15 @@ final class CheckCommand implements Callable<Integer> {
       json.writeEndObject();
     }
     json.writeEndArray();
+    if (!checked.notes().isEmpty()) {
+      json.writeFieldName("notes");
+      json.writeArray(checked.notes().toArray(String[]::new), 0, checked.notes().size());
+    }
+    if (checked.rules().isPresent()) {
+      set.writeCoverage(json, checked.rules().get());
+    }
+    if (checked.routing().isPresent()) {
+      set.writeDelivery(json, checked.routing().get(), System.currentTimeMillis());
+    }
   }
 }
