@@ -1,7 +1,6 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.Outage;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
@@ -163,9 +162,7 @@ final class Findings {
                         trial.alerts().nanosAt(each.firedAtMillis().getAsLong()),
                         Level.NOTE,
                         "%s fires (%s)"
-                            .formatted(
-                                each.alertName(),
-                                Alarm.isRaisedBy(each) ? "pages" : "does not page"))));
+                            .formatted(each.alertName(), trial.paging().outcome(each)))));
     timeline.sort(Comparator.comparingLong(TimelineEntry::atNanos));
     return timeline;
   }

@@ -1,8 +1,6 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.simulation.Alarm;
 import java.time.Duration;
 import java.util.List;
@@ -48,17 +46,12 @@ record PagingPromise(Duration grace, Set<String> noise) implements Promise {
 
   private long unpagedNanos(Trial trial) {
     List<Alarm> alarms =
-        Alarm.of(trial.alerts()).stream().filter(each -> !noise.contains(each.alert())).toList();
+        trial.paging().alarms().stream().filter(each -> !noise.contains(each.alert())).toList();
     return trial.outages().stream().mapToLong(each -> each.unpagedNanos(alarms)).max().orElse(0);
   }
 
   /** Who could have kept it and did not, the nearest to it first. */
   List<SilentAlert> silent(Trial trial) {
-    return trial.silent().stream().filter(each -> !noise.contains(each.name())).toList();
-  }
-
-  static boolean mayPage(Rule.Alerting alert) {
-    AlertTemplate severity = alert.labels().get("severity");
-    return severity == null || Alarm.isFor(severity.text());
+    return trial.paging().silent().stream().filter(each -> !noise.contains(each.name())).toList();
   }
 }

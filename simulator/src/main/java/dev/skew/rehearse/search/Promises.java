@@ -5,6 +5,7 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Alarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,6 +112,6 @@ final class Promises {
 
   private static boolean mayWake(List<Rule> rules) {
     return rules.stream()
-        .anyMatch(each -> each instanceof Rule.Alerting alert && PagingPromise.mayPage(alert));
+        .anyMatch(each -> each instanceof Rule.Alerting alert && Alarm.mayBeRaisedBy(alert));
   }
 }

@@ -4,7 +4,8 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,8 @@ public final class Search {
   private final List<String> expectations;
   private final Set<String> noise = new TreeSet<>();
   private final Map<String, SilentAlert> blind = new TreeMap<>();
+  private final Set<String> warnings = new TreeSet<>();
+  private String failure = "";
   private int done;
   private int broken;
 
@@ -92,7 +95,11 @@ public final class Search {
       throw new NothingToSearchException(
           request.file() + ": no fault targets; add a node that is not a client");
     }
-    TrialRunner trials = new TrialRunner(runner, request.rules());
+    TrialRunner trials =
+        new TrialRunner(
+            runner,
+            new AlertingConfig(request.rules(), List.of(), request.routing()),
+            scenario.monitoring());
     Search search = new Search(request, scenario, stage, kinds, trials, crew);
     search.requireQuiet(promises);
     search.run(goOn);
@@ -110,11 +117,13 @@ public final class Search {
     }
     List<Trial> trials = crew.all(work);
     for (Trial trial : trials) {
-      Alarm.of(trial.alerts()).forEach(each -> noise.add(each.alert()));
+      trial.paging().pages().forEach(each -> noise.add(each.episode().alertName()));
     }
-    trials.get(0).silent().forEach(each -> blind.put(each.name(), each));
+    failure = trials.get(0).paging().failure();
+    trials.get(0).paging().silent().forEach(each -> blind.put(each.name(), each));
     promises.addAll(wanted.all(noise));
     for (Trial trial : trials) {
+      requireTested(trial);
       keepBlind(trial);
       for (Promise promise : promises) {
         for (Breach breach : promise.breaches(trial)) {
@@ -124,6 +133,15 @@ public final class Search {
                       + "scenario's timeline")
                   .formatted(request.file(), trial.schedule().seed(), breach.what()));
         }
+      }
+    }
+  }
+
+  private void requireTested(Trial trial) throws NothingToSearchException {
+    for (ExpectationResult each : trial.report().expectations()) {
+      if (each.untested()) {
+        throw new NothingToSearchException(
+            request.file() + ": " + each.what() + ": " + each.detail());
       }
     }
   }
@@ -157,6 +175,10 @@ public final class Search {
   private boolean isFiled(Trial trial, Predicate<SearchResult> goOn) {
     boolean isBroken = promises.stream().anyMatch(each -> !each.breaches(trial).isEmpty());
     keepBlind(trial);
+    warnings.addAll(trial.paging().warnings());
+    if (trial.paging().failure().isEmpty()) {
+      failure = "";
+    }
     coverage.add(trial, isBroken);
     if (!isBroken) {
       pool.add(trial, promises.stream().mapToDouble(each -> each.closeness(trial)).max().orElse(0));
@@ -176,7 +198,7 @@ public final class Search {
     blind
         .keySet()
         .retainAll(
-            trial.silent().stream()
+            trial.paging().silent().stream()
                 .filter(each -> each.cause() == SilentAlert.Cause.BLIND)
                 .map(SilentAlert::name)
                 .collect(Collectors.toSet()));
@@ -191,6 +213,8 @@ public final class Search {
         List.copyOf(blind.values()),
         findings.all(),
         coverage.tried(),
-        coverage.pairs());
+        coverage.pairs(),
+        List.copyOf(warnings),
+        failure);
   }
 }

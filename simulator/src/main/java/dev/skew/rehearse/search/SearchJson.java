@@ -19,6 +19,12 @@ public final class SearchJson {
     json.writeNumberField("broken", result.broken());
     strings(json, "noise", result.noise());
     silent(json, "blind", result.blind());
+    if (!result.warnings().isEmpty()) {
+      strings(json, "warnings", result.warnings());
+    }
+    if (!result.failure().isEmpty()) {
+      json.writeStringField("failure", result.failure());
+    }
     json.writeArrayFieldStart("findings");
     for (Finding each : result.findings()) {
       json.writeStartObject();

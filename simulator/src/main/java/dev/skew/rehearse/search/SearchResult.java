@@ -12,6 +12,8 @@ import java.util.List;
  * @param findings the most frequent first
  * @param tried everything that the search can try, in the order of the kinds
  * @param pairs of kinds that can be tried together
+ * @param warnings about the routing of pages
+ * @param failure why the search fails even without findings; empty if it does not
  */
 public record SearchResult(
     String scenario,
@@ -21,7 +23,9 @@ public record SearchResult(
     List<SilentAlert> blind,
     List<Finding> findings,
     List<Tried> tried,
-    List<TriedPair> pairs) {
+    List<TriedPair> pairs,
+    List<String> warnings,
+    String failure) {
 
   public SearchResult {
     noise = List.copyOf(noise);
@@ -29,5 +33,10 @@ public record SearchResult(
     findings = List.copyOf(findings);
     tried = List.copyOf(tried);
     pairs = List.copyOf(pairs);
+    warnings = List.copyOf(warnings);
+  }
+
+  public boolean passed() {
+    return findings.isEmpty() && failure.isEmpty();
   }
 }

@@ -20,7 +20,7 @@ record ServicePromise(List<String> expectations, int seconds) implements Promise
     List<Breach> breaches = new ArrayList<>();
     for (String each : expectations) {
       ExpectationResult result = trial.expected().get(each);
-      if (result != null && result.failsTheRun() && !trial.isStopped()) {
+      if (result != null && result.failsTheRun() && !result.untested() && !trial.isStopped()) {
         breaches.add(new Breach(result.what(), each));
       }
     }

@@ -10,13 +10,15 @@ public record SilentAlert(String name, Cause cause, String reason) {
 
   /** Why it was silent; the nearer to a page, the earlier. */
   public enum Cause {
+    /** It fired, but routing notified no one. */
+    UNDELIVERED,
     /** Its condition held, and not for as long as the rule wants. */
     WAITING,
     /** Its condition held, and something else in the rule took it back. */
     MUTED,
     /** It saw its series, and they did not say what the rule looks for. */
     UNMET,
-    /** There was no series that it reads. */
+    /** It was not tested: series are missing, or it failed to evaluate. */
     BLIND
   }
 }

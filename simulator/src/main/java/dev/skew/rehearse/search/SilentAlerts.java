@@ -5,17 +5,18 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.ValueType;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.rehearse.search.SilentAlert.Cause;
 import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertAudit;
+import dev.skew.rehearse.simulation.AlertDelivery;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,33 +28,32 @@ import java.util.OptionalDouble;
 /** Asks the alerts that paged nobody in a run why they did not. */
 final class SilentAlerts {
 
-  private static final PromqlEngine ENGINE = new PromqlEngine(PromqlOptions.of(Mode.V3));
-
-  private final List<RuleGroup> rules;
+  private final PromqlEngine engine;
+  private final AlertAudit audit;
+  private final List<AlertDelivery> pages;
   private final SeriesSource series;
   private final AlertHistory alerts;
   private final long endMillis;
 
   private SilentAlerts(
-      List<RuleGroup> rules, SeriesSource series, AlertHistory alerts, long endNanos) {
-    this.rules = rules;
-    this.series = series;
+      Monitoring monitoring, AlertAudit audit, AlertHistory alerts, long endNanos) {
+    this.engine = monitoring.hindsight().engine();
+    this.audit = audit;
+    this.pages = audit.pages();
+    this.series = monitoring.series();
     this.alerts = alerts;
     this.endMillis = alerts.dates().millisAt(endNanos);
   }
 
-  /**
-   * All of them, who came nearest to a page first.
-   *
-   * @param series all that the rules read and wrote
-   */
+  /** All of them, who came nearest to a page first. */
   static List<SilentAlert> of(
-      List<RuleGroup> rules, SeriesSource series, AlertHistory alerts, long endNanos) {
-    SilentAlerts asked = new SilentAlerts(rules, series, alerts, endNanos);
+      Monitoring monitoring, AlertAudit audit, AlertHistory alerts, long endNanos) {
+    SilentAlerts asked = new SilentAlerts(monitoring, audit, alerts, endNanos);
     List<SilentAlert> silent = new ArrayList<>();
-    for (RuleGroup group : rules) {
+    List<Rule.Alerting> paging = audit.pagingRules();
+    for (RuleGroup group : monitoring.ruleGroups()) {
       for (Rule rule : group.rules()) {
-        if (rule instanceof Rule.Alerting alert && PagingPromise.mayPage(alert)) {
+        if (rule instanceof Rule.Alerting alert && paging.contains(alert)) {
           asked.why(alert, group.intervalMillis()).ifPresent(silent::add);
         }
       }
@@ -70,8 +70,19 @@ final class SilentAlerts {
                     each.alertName().equals(alert.name())
                         && Alarm.isFor(each.labels().get("severity")))
             .toList();
-    if (episodes.stream().anyMatch(Alarm::isRaisedBy)) {
+    List<AlertDelivery> fired =
+        pages.stream().filter(each -> each.episode().alertName().equals(alert.name())).toList();
+    if (fired.stream().anyMatch(each -> each.notifiedMillis().isPresent())) {
       return Optional.empty();
+    }
+    if (!fired.isEmpty()) {
+      return Optional.of(
+          new SilentAlert(
+              alert.name(), Cause.UNDELIVERED, "fired, but " + Paging.problem(fired.get(0))));
+    }
+    Optional<String> untested = audit.untested(alert);
+    if (untested.isPresent()) {
+      return Optional.of(new SilentAlert(alert.name(), Cause.BLIND, untested.get()));
     }
     long longest =
         episodes.stream().mapToLong(each -> heldMillis(each, intervalMillis)).max().orElse(-1);
@@ -80,12 +91,7 @@ final class SilentAlerts {
           "pending for only %s (for: %s)".formatted(words(longest), words(alert.forMillis()));
       return Optional.of(new SilentAlert(alert.name(), Cause.WAITING, reason));
     }
-    return Optional.of(
-        blindness(alert.expression())
-            .map(
-                unread ->
-                    new SilentAlert(alert.name(), Cause.BLIND, "no series match " + shown(unread)))
-            .orElseGet(() -> unmet(alert, intervalMillis)));
+    return Optional.of(unmet(alert, intervalMillis));
   }
 
   /** An alert is over at the first evaluation that no longer finds its condition. */
@@ -103,42 +109,6 @@ final class SilentAlerts {
 
   private static String shown(Expr expression) {
     return PromqlEngine.format(expression).replaceAll("\\s+", " ");
-  }
-
-  /** The selector for whose lack of series an expression can yield nothing. */
-  private Optional<Expr.VectorSelector> blindness(Expr expression) {
-    if (expression instanceof Expr.VectorSelector selector) {
-      return series
-              .select(selector.allMatchers(), alerts.dates().startMillis(), endMillis)
-              .isEmpty()
-          ? Optional.of(blindness(selector))
-          : Optional.empty();
-    }
-    if (expression instanceof Expr.Call call && call.function().name().startsWith("absent")) {
-      return Optional.empty();
-    }
-    if (expression instanceof Expr.Binary binary && binary.operator().isSet()) {
-      Optional<Expr.VectorSelector> left = blindness(binary.left());
-      return switch (binary.operator()) {
-        case OR ->
-            left.isPresent() && blindness(binary.right()).isPresent() ? left : Optional.empty();
-        case AND -> left.isPresent() ? left : blindness(binary.right());
-        default -> left;
-      };
-    }
-    return expression.children().stream().flatMap(each -> blindness(each).stream()).findFirst();
-  }
-
-  /** Whoever reads what a rule records lacks what that rule lacks. */
-  private Expr.VectorSelector blindness(Expr.VectorSelector selector) {
-    for (RuleGroup group : rules) {
-      for (Rule rule : group.rules()) {
-        if (rule instanceof Rule.Recording && rule.name().equals(selector.metric())) {
-          return blindness(rule.expression()).orElse(selector);
-        }
-      }
-    }
-    return selector;
   }
 
   private SilentAlert unmet(Rule.Alerting alert, long stepMillis) {
@@ -187,7 +157,7 @@ final class SilentAlerts {
     OptionalDouble nearest = OptionalDouble.empty();
     try {
       PromqlResult.Matrix matrix =
-          ENGINE.range(expression, series, alerts.dates().startMillis(), endMillis, stepMillis);
+          engine.range(expression, series, alerts.dates().startMillis(), endMillis, stepMillis);
       for (PromqlResult.Points points : matrix.series()) {
         Samples samples = points.samples();
         for (int i = 0; i < samples.size(); i++) {

@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param expected how each expectation was judged, by its text
  * @param alerts of the rules that watched it
- * @param silent alerts that could have paged somebody, and did not
+ * @param paging who was paged, and why other alerts did not page
  */
 record Trial(
     Schedule schedule,
@@ -20,12 +20,11 @@ record Trial(
     Map<String, ExpectationResult> expected,
     List<Outage> outages,
     AlertHistory alerts,
-    List<SilentAlert> silent) {
+    Paging paging) {
 
   Trial {
     expected = Map.copyOf(expected);
     outages = List.copyOf(outages);
-    silent = List.copyOf(silent);
   }
 
   /** Whether a broken promise ended it, so that nothing else of it can be judged. */

@@ -1,18 +1,19 @@
 package dev.skew.rehearse.search;
 
-import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertAudit;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Outage;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.RuleErrors;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
@@ -21,18 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lives through schedules, each as the file that a user would run.
  *
- * @param rules that watch; none where nobody asks for alerts
+ * @param alerting without rules if no property needs alerts
  */
-record TrialRunner(SimulationRunner runner, List<RuleGroup> rules) {
-
-  TrialRunner {
-    rules = List.copyOf(rules);
-  }
+record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringProfile profile) {
 
   /** Empty where there can be no such scenario, as when a group has become too small for it. */
   Optional<Trial> run(Schedule schedule, List<String> expectations) {
@@ -42,8 +40,8 @@ record TrialRunner(SimulationRunner runner, List<RuleGroup> rules) {
     } catch (ScenarioException e) {
       return Optional.empty();
     }
-    RunRequest request = RunRequest.of(scenario, schedule.seed());
-    Watch watch = new Watch(rules.isEmpty() ? null : new Monitoring(request, rules));
+    RunRequest request = RunRequest.of(scenario.withMonitoring(profile), schedule.seed());
+    Watch watch = new Watch(request, alerting);
     Report report = runner.run(request, watch);
     Map<String, ExpectationResult> expected = new HashMap<>();
     for (int i = 0; i < expectations.size(); i++) {
@@ -52,50 +50,49 @@ record TrialRunner(SimulationRunner runner, List<RuleGroup> rules) {
     AlertHistory alerts = watch.alerts(report);
     return Optional.of(
         new Trial(
-            schedule,
-            report,
-            expected,
-            watch.outages.get(),
-            alerts,
-            watch.silent(rules, alerts, report)));
+            schedule, report, expected, watch.outages.get(), alerts, watch.paging(alerts, report)));
   }
 
   /** Sees what users and people on call see. */
   private static final class Watch implements RunListener {
 
     private final @Nullable Monitoring monitoring;
+    private final @Nullable RuleErrors errors;
+    private final AlertingConfig config;
     private Supplier<List<Outage>> outages = List::of;
 
-    Watch(@Nullable Monitoring monitoring) {
-      this.monitoring = monitoring;
+    Watch(RunRequest request, AlertingConfig config) {
+      this.config = config;
+      this.monitoring = config.rules().isEmpty() ? null : new Monitoring(request, config.rules());
+      this.errors = monitoring == null ? null : new RuleErrors(monitoring);
     }
 
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
       outages = Outage.watch(cluster);
-      return monitoring == null ? List.of() : monitoring.onlookers(cluster);
+      return monitoring == null || errors == null
+          ? List.of()
+          : Stream.concat(monitoring.onlookers(cluster).stream(), Stream.of(errors)).toList();
     }
 
     @Override
-    public List<Alarm> alarms() {
-      return monitoring == null ? List.of() : monitoring.alarms();
-    }
-
-    @Override
-    public List<RuleGroup> ruleGroups() {
-      return monitoring == null ? List.of() : monitoring.ruleGroups();
+    public Optional<AlertingConfig> alerting() {
+      return monitoring == null ? Optional.empty() : Optional.of(config);
     }
 
     AlertHistory alerts(Report report) {
       return monitoring == null
           ? AlertHistory.NONE
-          : monitoring.alerts(Routing.usual(), report.virtualNanos());
+          : monitoring.alerts(
+              config.routing().orElseGet(report.model()::routing), report.virtualNanos());
     }
 
-    List<SilentAlert> silent(List<RuleGroup> rules, AlertHistory alerts, Report report) {
-      return monitoring == null
-          ? List.of()
-          : SilentAlerts.of(rules, monitoring.series(), alerts, report.virtualNanos());
+    Paging paging(AlertHistory alerts, Report report) {
+      if (monitoring == null || errors == null) {
+        return Paging.NONE;
+      }
+      AlertAudit audit = new AlertAudit(monitoring, config, errors, report.virtualNanos());
+      return Paging.of(audit, SilentAlerts.of(monitoring, audit, alerts, report.virtualNanos()));
     }
   }
 }

@@ -54,6 +54,9 @@ final class JsonResults implements Results {
           json.writeNumberField("runs", summary.runs());
           json.writeNumberField("passed", summary.passed());
           json.writeNumberField("failed", summary.failed());
+          if (summary.untested() > 0) {
+            json.writeNumberField("notTested", summary.untested());
+          }
           if (summary.firstFailingSeed().isPresent()) {
             long seed = summary.firstFailingSeed().getAsLong();
             json.writeNumberField("firstFailingSeed", seed);

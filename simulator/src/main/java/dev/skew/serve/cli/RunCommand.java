@@ -152,7 +152,7 @@ final class RunCommand implements Callable<Integer> {
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }
-    return file;
+    return watching.options().profile().apply(file, console);
   }
 
   private RunRequest request(ScenarioFile file, long seed) {
@@ -162,22 +162,29 @@ final class RunCommand implements Callable<Integer> {
 
   private int runOne(ScenarioFile file) throws BadInputException, IOException {
     RunRequest request = request(file, seeds.one);
+    RunListener judging = watching.read(file.scenario(), console);
     Optional<Monitoring> monitoring = watching.of(request);
-    RunListener judging = watching.judging(file.scenario());
+    Optional<AlertWarnings> warnings = monitoring.flatMap(watching::warnings);
     boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
     Optional<RunOverview> overview =
         isSummary || report != null
-            ? Optional.of(watching.overview(request, monitoring, judging))
+            ? Optional.of(watching.overview(request, monitoring))
             : Optional.empty();
     RunFiles.requireWritable(file.file(), outputs());
     RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.ofNullable(record));
     FinishedRun run;
     try (files) {
-      files.beginRecording(file, request, services.version());
+      files.beginRecording(
+          file,
+          request,
+          services.version(),
+          watching.ruleFiles(),
+          watching.options().routingSource());
       long durationNanos = request.untilNanos().orElse(file.scenario().duration().toNanos());
       List<RunListener> listeners =
           files.and(new RunProgress(console, durationNanos, services.wallNanos()));
       monitoring.ifPresent(listeners::add);
+      warnings.ifPresent(listeners::add);
       overview.ifPresent(listeners::add);
       listeners.add(judging);
       run = finished(request, new Listeners(listeners));
@@ -187,6 +194,9 @@ final class RunCommand implements Callable<Integer> {
     if (monitoring.isPresent()) {
       run = watching.seenBy(monitoring.get(), run);
       watching.keep(monitoring.get(), run.report().scenario(), seeds.one, console);
+    }
+    if (warnings.isPresent()) {
+      warnings.get().print(console, run.report().virtualNanos());
     }
     if (isSummary) {
       summarize(run, overview.orElseThrow());
@@ -220,7 +230,11 @@ final class RunCommand implements Callable<Integer> {
     if (seconds > 0) {
       String source =
           " --scenario %s%s --seed %d --at %ds"
-              .formatted(Words.quoted(scenario.toString()), model.argument(), seeds.one, seconds);
+              .formatted(
+                  Words.quoted(scenario.toString()),
+                  model.argument() + watching.options().profile().argument(),
+                  seeds.one,
+                  seconds);
       steps.add(services.program() + " dashboard truth-health" + source);
       steps.add(services.program() + " shell" + source);
     }
@@ -229,7 +243,7 @@ final class RunCommand implements Callable<Integer> {
 
   private int sweep(ScenarioFile file, SeedRange range)
       throws BadInputException, Sweep.RunFailedException, InterruptedException {
-    RunListener judging = watching.judging(file.scenario());
+    RunListener judging = watching.read(file.scenario(), console);
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output = new SweepOutput(format.results(console, replayCommand()), summary);
     SweepProgress progress = new SweepProgress(console, summary, services.wallNanos());

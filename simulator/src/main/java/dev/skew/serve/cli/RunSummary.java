@@ -194,8 +194,9 @@ final class RunSummary {
                 + (all.isEmpty() ? "none" : met + " of " + all.size() + " met")
                 + (skipped == 0 ? "" : ", " + skipped + " skipped because the run ended early"));
     for (ExpectationResult each : all) {
-      if (each.failsTheRun()) {
-        addFailure(section, "NOT MET: " + each.what(), each.detail());
+      if (each.failsTheRun() || each.untested()) {
+        section.rows.add(line(Paint.BAD, "  " + ReportText.status(each) + ": " + each.what()));
+        each.reason().lines().limit(1).forEach(first -> addWrapped(section, first));
       }
     }
     Set<String> invariants = new HashSet<>();
@@ -211,7 +212,7 @@ final class RunSummary {
       }
     }
     for (ExpectationResult each : all) {
-      if (!each.met() && each.scope() == Scope.SOME_SEED) {
+      if (!each.met() && each.scope() == Scope.SOME_SEED && !each.untested()) {
         section.rows.add(console.fit("  not on this seed (try --seeds): " + each.what()));
       }
     }
@@ -226,5 +227,20 @@ final class RunSummary {
   private void addFailure(Section section, String title, String detail) {
     section.rows.add(line(Paint.BAD, "  " + title));
     detail.lines().limit(1).forEach(first -> section.rows.add(console.fit("    " + first)));
+  }
+
+  /** Wraps instead of truncating, because a reason ends with its remedy. */
+  private void addWrapped(Section section, String text) {
+    String row = "   ";
+    for (String word : text.split(" ", -1)) {
+      String longer = row + " " + word;
+      if (row.isBlank() || console.fit(longer).equals(longer)) {
+        row = longer;
+      } else {
+        section.rows.add(console.fit(row));
+        row = "    " + word;
+      }
+    }
+    section.rows.add(console.fit(row));
   }
 }

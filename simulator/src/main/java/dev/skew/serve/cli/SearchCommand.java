@@ -8,7 +8,6 @@ import dev.skew.rehearse.search.Search;
 import dev.skew.rehearse.search.SearchJson;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.rehearse.search.SearchResult;
-import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,11 +53,7 @@ final class SearchCommand implements Callable<Integer> {
               + "${DEFAULT-VALUE}).")
   private Path scenario = Path.of("");
 
-  @Option(
-      names = "--rules",
-      paramLabel = "FILE",
-      description = "Alert rule file or built-in name. Repeatable (default: the built-in rules).")
-  private List<Path> rules = List.of();
+  @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
 
   @Option(
       names = "--promise",
@@ -66,7 +61,7 @@ final class SearchCommand implements Callable<Integer> {
       converter = PromiseConverter.class,
       description =
           "Property to check: invariant, service-level, medal or alert. Repeatable "
-              + "(default: alert with --rules, otherwise invariant and service-level).")
+              + "(default: alert with --rules or --routing, otherwise invariant and service-level).")
   private List<PromiseKind> promises = List.of();
 
   @Option(
@@ -122,13 +117,16 @@ final class SearchCommand implements Callable<Integer> {
       throw new BadInputException(
           "--jobs must be between 1 and %d, got %d".formatted(JOBS_MAX, jobs));
     }
-    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
+    ScenarioFile file =
+        monitoring
+            .profile()
+            .apply(ScenarioFile.read(scenario, services.parser(), model.value()), console);
     SearchRequest request = request(file);
     if (out != null) {
       createFolder(out);
     }
     SearchResult result = search(request, file);
-    return result.findings().isEmpty() ? ExitCode.MET : ExitCode.FAILED;
+    return result.passed() ? ExitCode.MET : ExitCode.FAILED;
   }
 
   private void write(SearchRequest request, SearchResult result) {
@@ -149,23 +147,29 @@ final class SearchCommand implements Callable<Integer> {
   }
 
   private SearchRequest request(ScenarioFile file) throws BadInputException {
+    List<Path> rules = monitoring.rulePaths();
+    Path routing = monitoring.routingPath();
     Set<PromiseKind> wanted = EnumSet.noneOf(PromiseKind.class);
     wanted.addAll(promises);
     if (wanted.isEmpty()) {
-      wanted.addAll(PromiseKind.usual(!rules.isEmpty()));
+      wanted.addAll(PromiseKind.usual(!rules.isEmpty() || routing != null));
     }
     boolean isWatched = wanted.stream().anyMatch(PromiseKind::needsPager);
-    if (!isWatched && !rules.isEmpty()) {
-      throw new BadInputException("--rules requires --promise alert or --promise medal");
+    if (!isWatched && (!rules.isEmpty() || routing != null)) {
+      throw new BadInputException(
+          (rules.isEmpty() ? "--routing" : "--rules")
+              + " requires --promise alert or --promise medal");
     }
     if (isWatched) {
       grace.requireWithin(file.scenario().duration(), "--grace");
     }
+    RuleFiles files = isWatched ? monitoring.rules(file.scenario(), console) : RuleFiles.NONE;
+
     return new SearchRequest(
         file.file().toString(),
         file.text(),
         wanted,
-        isWatched ? RuleFiles.read(rules, file.scenario().model()).groups() : List.of(),
+        files.groups(),
         rules.isEmpty()
             ? "the built-in rules"
             : rules.stream()
@@ -173,7 +177,8 @@ final class SearchCommand implements Callable<Integer> {
                 .collect(Collectors.joining(" and ")),
         grace.sinceStart(),
         runs,
-        seed);
+        seed,
+        Watching.routing(monitoring, file.scenario(), console));
   }
 
   private SearchResult search(SearchRequest request, ScenarioFile file) throws BadInputException {
@@ -194,9 +199,9 @@ final class SearchCommand implements Callable<Integer> {
   }
 
   private SearchText.Replay replay(SearchRequest request) {
-    StringBuilder watched = new StringBuilder(request.rules().isEmpty() ? "" : " --alerts");
-    rules.forEach(each -> watched.append(" --rules ").append(Words.quoted(each.toString())));
-    return new SearchText.Replay(services.program(), watched.toString());
+    return new SearchText.Replay(
+        services.program(),
+        (request.rules().isEmpty() ? "" : " --alerts") + monitoring.arguments());
   }
 
   private static void createFolder(Path folder) throws BadInputException {

@@ -48,14 +48,14 @@ final class SearchText {
    */
   record Replay(String program, String watched) {
 
-    /** Where an alert fires whatever happens, a find fails only if nobody listens to it. */
+    /** Alerts that fire with no fault do not count as pages in the replay either. */
     String of(Path file, Finding finding, SearchResult result) {
       return "%s run %s --seed %d%s"
           .formatted(
               program,
               Words.quoted(file.toString()),
               finding.seed(),
-              result.noise().isEmpty() ? watched : "");
+              watched + Watching.ignoring(result.noise()));
     }
   }
 
@@ -69,14 +69,18 @@ final class SearchText {
       out.println();
     }
     if (!result.blind().isEmpty()) {
-      out.println("Alerts that cannot fire in this scenario (missing series):");
+      out.println("Alerts not tested in this scenario:");
       silent(result.blind());
       out.println();
     }
     for (int i = 0; i < result.findings().size(); i++) {
       finding(i + 1, result.findings().get(i), result);
     }
+    result.warnings().forEach(warning -> out.println("warning: " + warning));
     summary(result);
+    if (!result.failure().isEmpty()) {
+      out.println(console.paint(Paint.WORST, "FAILED") + ": " + result.failure());
+    }
     out.flush();
   }
 
@@ -90,7 +94,7 @@ final class SearchText {
         result.scenario(),
         findings.isEmpty()
             ? console.paint(
-                Paint.GOOD,
+                result.passed() ? Paint.GOOD : Paint.FAINT,
                 "no violations found" + (result.runs() < request.runs() ? " so far" : ""))
             : console.paint(Paint.BAD, Words.count(findings.size(), "finding"))
                 + " from "
@@ -115,7 +119,9 @@ final class SearchText {
           result.blind().stream().map(SilentAlert::name).collect(Collectors.toUnmodifiableSet());
       List<SilentAlert> sighted =
           finding.silent().stream().filter(each -> !blind.contains(each.name())).toList();
-      out.println("   Paging alerts that did not fire:");
+      boolean anyFired =
+          sighted.stream().anyMatch(each -> each.cause() == SilentAlert.Cause.UNDELIVERED);
+      out.println("   Paging alerts that did not " + (anyFired ? "reach anyone:" : "fire:"));
       silent(sighted.isEmpty() ? finding.silent() : sighted);
       out.println();
     }

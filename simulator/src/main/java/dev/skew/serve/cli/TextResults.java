@@ -54,7 +54,7 @@ final class TextResults implements Results {
     timeline(report.timeline());
     alerts(run.alerts());
     violations(report);
-    expectations(report.expectations());
+    expectations("Expectations", report.expectations());
     measures(ReportText.measures(report));
     criteria(report.criteria());
     verdict(run);
@@ -74,6 +74,9 @@ final class TextResults implements Results {
   @Override
   public void summary(SweepSummary summary) {
     console.clearLive();
+    summary
+        .firstFailingSeed()
+        .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
     out.println();
     if (!summary.isWhole()) {
       out.printf(
@@ -210,16 +213,16 @@ final class TextResults implements Results {
     }
   }
 
-  private void expectations(List<ExpectationResult> expectations) {
+  private void expectations(String heading, List<ExpectationResult> expectations) {
     if (expectations.isEmpty()) {
       return;
     }
     out.println();
-    out.println("Expectations");
+    out.println(heading);
     for (ExpectationResult expectation : expectations) {
       out.println("  " + metWord(expectation) + "  " + expectation.what());
       if (!expectation.detail().isEmpty()) {
-        out.println("           " + console.paint(Paint.FAINT, expectation.detail()));
+        out.println("           " + console.paint(Paint.FAINT, expectation.reason()));
       }
     }
   }

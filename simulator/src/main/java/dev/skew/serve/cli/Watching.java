@@ -1,11 +1,14 @@
 package dev.skew.serve.cli;
 
-import dev.skew.observe.alert.RuleGroup;
+import dev.skew.kernel.text.Nearest;
+import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.result.FinishedRun;
@@ -13,8 +16,9 @@ import dev.skew.serve.result.Words;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Whether a run is watched by a monitoring system, and what is kept of that. */
@@ -26,19 +30,13 @@ final class Watching {
           "Evaluate alert rules and report when alerts were pending, firing and resolved.")
   private boolean alerts;
 
-  @Option(
-      names = "--rules",
-      paramLabel = "FILE",
-      description =
-          "Prometheus rule file or built-in name, for --alerts and for the scenario's alert"
-              + " expectations. Repeatable (default: the built-in rules).")
-  private List<Path> rules = List.of();
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
 
   @Option(
-      names = "--routing",
-      paramLabel = "FILE",
-      description = "Alertmanager configuration for --alerts (default: route by severity).")
-  private @Nullable Path routing;
+      names = "--ignore-alert",
+      paramLabel = "NAME",
+      description = "Do not count this alert as a page in longest-unpaged-outage. Repeatable.")
+  private List<String> ignored = List.of();
 
   @Option(
       names = "--export",
@@ -50,67 +48,110 @@ final class Watching {
   private List<Export> exports = List.of();
 
   private RuleFiles watchedBy = RuleFiles.NONE;
-  private Routing whoIsTold = Routing.usual();
+  private AlertingConfig config = AlertingConfig.of(List.of());
 
-  /** The monitoring system of a run, where one is wanted. */
+  /** The monitoring system of a run, where one is wanted. Call {@link #read} first. */
   Optional<Monitoring> of(RunRequest request) throws BadInputException {
-    if (!alerts && routing != null) {
-      throw new BadInputException("--routing requires --alerts");
-    }
     for (Export each : exports) {
       if (!alerts && each.form() == Export.Form.PROMTOOL) {
         throw new BadInputException("--export promtool requires --alerts");
       }
       each.requireFolder();
     }
-    whoIsTold = RuleFiles.routing(routing);
-    if (alerts) {
-      watchedBy = RuleFiles.read(rules, request.scenario().model());
-    }
+
     return option().isEmpty()
         ? Optional.empty()
-        : Optional.of(new Monitoring(request, watchedBy.groups()));
+        : Optional.of(new Monitoring(request, alerts ? config.rules() : List.of()));
   }
 
-  /** Brings the rules of {@code --rules} to a run whose scenario expects alerts; nobody watches. */
-  RunListener judging(Scenario scenario) throws BadInputException {
-    if (alerts || rules.isEmpty()) {
-      return RunListener.NONE;
-    }
-    if (scenario.expect().stream().noneMatch(each -> each.probe() instanceof Probe.OfAlert)) {
+  /** Reads the rules and routing by which the scenario's expectations are evaluated. */
+  AlertingConfig read(Scenario scenario, Console console) throws BadInputException {
+    List<Probe> probes = scenario.expect().stream().map(Expectation::probe).toList();
+    boolean usesAlerts = alerts || probes.stream().anyMatch(Watching::concernsAlerts);
+    boolean usesRules = usesAlerts || probes.stream().anyMatch(Probe.OfMetric.class::isInstance);
+    if ((hasRouting() && !usesAlerts) || (hasRules() && !usesRules)) {
       throw new BadInputException(
-          "--rules requires --alerts or a scenario with alert expectations");
+          (hasRouting() ? "--routing" : "--rules")
+              + " requires --alerts or a scenario with alert expectations");
     }
-    List<RuleGroup> groups = RuleFiles.read(rules, scenario.model()).groups();
-    return new RunListener() {
-      @Override
-      public List<RuleGroup> ruleGroups() {
-        return groups;
+    if (usesRules) {
+      watchedBy = options.rules(scenario, console);
+    }
+    Set<String> known = RulePack.alertNames(watchedBy.groups());
+    for (String alert : ignored) {
+      if (!known.contains(alert)) {
+        throw new BadInputException(
+            "--ignore-alert: unknown alert " + alert + Nearest.hint(alert, known));
       }
-    };
+    }
+    config =
+        new AlertingConfig(
+            watchedBy.groups(),
+            watchedBy.merged().skipped(),
+            routing(options, scenario, console),
+            Set.copyOf(ignored));
+    return config;
+  }
+
+  /** Reads the file of {@code --routing}, if there is one, and prints its notes. */
+  static Optional<Routing> routing(MonitoringOptions options, Scenario scenario, Console console)
+      throws BadInputException {
+    if (options.routingPath() == null) {
+      return Optional.empty();
+    }
+    Routing routing = options.routing(scenario.model());
+    routing.notes().forEach(note -> console.err().println("note: " + note));
+    return Optional.of(routing);
+  }
+
+  private static boolean concernsAlerts(Probe probe) {
+    return probe instanceof Probe.OfAlert
+        || (probe instanceof Probe.OfMeasure measure
+            && measure.measure() == Measure.LONGEST_UNPAGED_OUTAGE);
+  }
+
+  /** Warnings about the user's own files, for a run with {@code --alerts}. */
+  Optional<AlertWarnings> warnings(Monitoring monitoring) {
+    return alerts && (hasRules() || hasRouting())
+        ? Optional.of(new AlertWarnings(monitoring, config, hasRules()))
+        : Optional.empty();
   }
 
   /** An overview with the alerts of the rules by which the run is checked. */
-  RunOverview overview(RunRequest request, Optional<Monitoring> monitoring, RunListener judging) {
+  RunOverview overview(RunRequest request, Optional<Monitoring> monitoring) {
     if (alerts) {
       return RunOverview.reading(request, monitoring.orElseThrow());
     }
     return RunOverview.evaluating(
-        request, rules.isEmpty() ? request.scenario().model().rules() : judging.ruleGroups());
+        request, !hasRules() ? request.scenario().model().rules() : config.rules());
+  }
+
+  RuleFiles ruleFiles() {
+    return watchedBy;
   }
 
   /** The options that affect the verdict or the alerts, each after a space. */
   String arguments() {
-    return (alerts ? " --alerts" : "")
-        + judges()
-        + (routing == null ? "" : " --routing " + Words.quoted(routing.toString()));
+    return (alerts ? " --alerts" : "") + options.arguments() + ignoring(ignored);
   }
 
-  /** The rules again, as they are typed, each after a space. */
-  private String judges() {
-    return rules.stream()
-        .map(file -> " --rules " + Words.quoted(file.toString()))
+  /** The options that ignore these alerts, each after a space. */
+  static String ignoring(List<String> alerts) {
+    return alerts.stream()
+        .map(alert -> " --ignore-alert " + Words.quoted(alert))
         .collect(Collectors.joining());
+  }
+
+  MonitoringOptions options() {
+    return options;
+  }
+
+  private boolean hasRules() {
+    return !options.rulePaths().isEmpty();
+  }
+
+  private boolean hasRouting() {
+    return options.routingPath() != null;
   }
 
   /** The option by which somebody watches, empty where nobody does. */
@@ -129,6 +170,9 @@ final class Watching {
 
   /** A run together with what its monitoring system made of it. */
   FinishedRun seenBy(Monitoring monitoring, FinishedRun run) {
-    return run.with(monitoring.alerts(whoIsTold, run.report().virtualNanos()));
+    return run.with(
+        monitoring.alerts(
+            config.routing().orElseGet(run.report().model()::routing),
+            run.report().virtualNanos()));
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -17,16 +18,19 @@ import java.util.stream.Collectors;
  * @param resolvedNanos when its last instance resolved; empty if one was firing at the end
  * @param after the latest fault that started before the alert became pending, preferably one that
  *     was still active. This is an order in time and not proof of a cause.
+ * @param isSpurious whether it fired only because series are missing
  */
 public record Detection(
     String alert,
     String severity,
     long firedNanos,
     OptionalLong resolvedNanos,
-    Optional<InjectedFault> after) {
+    Optional<InjectedFault> after,
+    boolean isSpurious) {
 
   /** In order of firing time. */
-  static List<Detection> of(AlertHistory alerts, List<InjectedFault> faults) {
+  static List<Detection> of(
+      AlertHistory alerts, List<InjectedFault> faults, Predicate<AlertEpisode> isSpurious) {
     Map<List<String>, List<AlertEpisode>> groups =
         alerts.episodes().stream()
             .filter(episode -> episode.firedAtMillis().isPresent())
@@ -36,11 +40,16 @@ public record Detection(
                     episode -> List.of(episode.alertName(), severityOf(episode)),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    return groups.values().stream().map(group -> summarize(group, alerts, faults)).toList();
+    return groups.values().stream()
+        .map(group -> summarize(group, alerts, faults, isSpurious.test(group.get(0))))
+        .toList();
   }
 
   private static Detection summarize(
-      List<AlertEpisode> episodes, AlertHistory alerts, List<InjectedFault> faults) {
+      List<AlertEpisode> episodes,
+      AlertHistory alerts,
+      List<InjectedFault> faults,
+      boolean isSpurious) {
     AlertEpisode first = episodes.get(0);
     long pendingNanos = alerts.nanosAt(first.activeAtMillis());
     boolean isResolved = episodes.stream().allMatch(each -> each.endedAtMillis().isPresent());
@@ -59,7 +68,8 @@ public record Detection(
                 Comparator.comparing(
                         (InjectedFault fault) ->
                             fault.endNanos().orElse(Long.MAX_VALUE) >= pendingNanos)
-                    .thenComparingLong(InjectedFault::startNanos)));
+                    .thenComparingLong(InjectedFault::startNanos)),
+        isSpurious);
   }
 
   private static String severityOf(AlertEpisode episode) {
@@ -68,6 +78,9 @@ public record Detection(
 
   /** For example {@code 41 s after #3}. */
   public String timeToDetect() {
+    if (isSpurious) {
+      return "not tested: no series";
+    }
     return after
         .map(
             fault ->

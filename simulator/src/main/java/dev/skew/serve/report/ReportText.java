@@ -7,7 +7,9 @@ import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.rehearse.simulation.Sentences;
 import dev.skew.serve.result.Words;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Wording shared by the summary, the full report and the HTML page of a run. */
@@ -28,25 +30,32 @@ public final class ReportText {
     if (report.verdict() == Report.Verdict.PASSED) {
       return "";
     }
-    long notMet = report.expectations().stream().filter(ExpectationResult::failsTheRun).count();
-    StringBuilder reasons = new StringBuilder(": ");
-    if (notMet > 0) {
-      reasons.append(Words.count(notMet, "expectation")).append(" not met");
+    List<ExpectationResult> failed =
+        report.expectations().stream().filter(ExpectationResult::failsTheRun).toList();
+    long untested = failed.stream().filter(ExpectationResult::untested).count();
+    List<String> reasons = new ArrayList<>();
+    if (failed.size() > untested) {
+      reasons.add(Words.count(failed.size() - untested, "expectation") + " not met");
+    }
+    if (untested > 0) {
+      reasons.add(Words.count(untested, "expectation") + " not tested");
     }
     if (!report.violations().isEmpty()) {
       ViolationReport first = report.violations().get(0);
-      reasons
-          .append(notMet > 0 ? ", " : "")
-          .append(Words.count(report.violationCount(), "violation"))
-          .append(", first: ")
-          .append(first.invariant())
-          .append(" at ")
-          .append(Words.clock(first.atNanos()));
+      reasons.add(
+          "%s, first: %s at %s"
+              .formatted(
+                  Words.count(report.violationCount(), "violation"),
+                  first.invariant(),
+                  Words.clock(first.atNanos())));
     }
-    return reasons.length() == 2 ? "" : reasons.toString();
+    return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
   }
 
   public static String status(ExpectationResult expectation) {
+    if (expectation.untested()) {
+      return "NOT TESTED";
+    }
     return switch (expectation.scope()) {
       case NO_SEED -> "skipped";
       case SOME_SEED -> expectation.met() ? "met" : "not hit";

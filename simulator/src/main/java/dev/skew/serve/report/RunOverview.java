@@ -5,11 +5,14 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertAudit;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.ClientTraffic;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RuleErrors;
 import dev.skew.rehearse.simulation.RunDates;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -110,12 +113,19 @@ public final class RunOverview implements RunListener {
   }
 
   public List<Detection> detections() {
-    return monitoring == null
-        ? List.of()
-        : Detection.of(
-            new AlertHistory(
-                new RunDates(monitoring.millisAt(0)), monitoring.episodes(), List.of()),
-            faults());
+    if (monitoring == null) {
+      return List.of();
+    }
+    AlertAudit audit =
+        new AlertAudit(
+            monitoring,
+            AlertingConfig.of(monitoring.ruleGroups()),
+            new RuleErrors(monitoring),
+            durationNanos);
+    return Detection.of(
+        new AlertHistory(new RunDates(monitoring.millisAt(0)), monitoring.episodes(), List.of()),
+        faults(),
+        audit::isSpurious);
   }
 
   /** A time worth inspecting: a second after the median alert fired, or else mid-run. */

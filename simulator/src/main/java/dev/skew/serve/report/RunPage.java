@@ -122,7 +122,7 @@ public final class RunPage {
                         style(each.failsTheRun()),
                         ReportText.status(each),
                         each.what(),
-                        each.detail()))
+                        each.reason()))
             .toList());
     tables.put(
         "violations",

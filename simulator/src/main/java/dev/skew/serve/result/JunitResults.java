@@ -55,9 +55,21 @@ public final class JunitResults implements Results {
    * @param failures why each failed, by its name; empty where it did not
    */
   public void checks(String name, Map<String, String> failures) {
+    checks(name, failures, Map.of(), "");
+  }
+
+  /**
+   * The same, with skipped checks and a report.
+   *
+   * @param skipped why each was skipped, by its name
+   * @param systemOut the suite's output; omitted if empty
+   */
+  public void checks(
+      String name, Map<String, String> failures, Map<String, String> skipped, String systemOut) {
     List<Case> cases = new ArrayList<>();
     failures.forEach((check, failure) -> cases.add(new Case(check, failure)));
-    suites.add(new Suite(name, name, 0, "", cases));
+    skipped.forEach((check, reason) -> cases.add(new Case(check, "", reason)));
+    suites.add(new Suite(name, name, 0, "", cases, systemOut));
     write();
   }
 
@@ -92,6 +104,10 @@ public final class JunitResults implements Results {
     xml.writeStartElement("testsuite");
     xml.writeAttribute("name", clean(suite.name));
     attributes(xml, suite.cases.size(), suite.failures(), suite.wallNanos);
+    long skipped = suite.cases.stream().filter(each -> !each.skipped.isEmpty()).count();
+    if (skipped > 0) {
+      xml.writeAttribute("skipped", Long.toString(skipped));
+    }
     for (Case each : suite.cases) {
       xml.writeCharacters("\n    ");
       xml.writeStartElement("testcase");
@@ -102,7 +118,16 @@ public final class JunitResults implements Results {
         xml.writeAttribute("message", clean(each.failure));
         xml.writeCharacters(clean(suite.note));
         xml.writeEndElement();
+      } else if (!each.skipped.isEmpty()) {
+        xml.writeEmptyElement("skipped");
+        xml.writeAttribute("message", clean(each.skipped));
       }
+      xml.writeEndElement();
+    }
+    if (!suite.output.isEmpty()) {
+      xml.writeCharacters("\n    ");
+      xml.writeStartElement("system-out");
+      xml.writeCharacters(clean(suite.output));
       xml.writeEndElement();
     }
     xml.writeCharacters("\n  ");
@@ -140,13 +165,13 @@ public final class JunitResults implements Results {
    * @param note stands inside every failure
    */
   private record Suite(
-      String name, String scenario, long wallNanos, String note, List<Case> cases) {
+      String name, String scenario, long wallNanos, String note, List<Case> cases, String output) {
 
     static Suite of(FinishedRun run) {
       Report report = run.report();
       List<Case> cases = new ArrayList<>();
       for (ExpectationResult expectation : report.expectations()) {
-        if (expectation.scope() == Scope.EVERY_SEED) {
+        if (expectation.scope() == Scope.EVERY_SEED || expectation.failsTheRun()) {
           cases.add(new Case(expectation.what(), failure(expectation)));
         }
       }
@@ -156,7 +181,8 @@ public final class JunitResults implements Results {
           report.scenario(),
           run.wallNanos(),
           "seed " + report.seed() + ", trace hash " + report.traceHash(),
-          cases);
+          cases,
+          "");
     }
 
     static Suite ofSomeSeeds(SweepSummary summary) {
@@ -170,7 +196,7 @@ public final class JunitResults implements Results {
                           ? ""
                           : "met in none of " + Words.count(summary.runs(), "run")));
       summary.metInSome().entrySet().forEach(add);
-      return new Suite("at least one seed", "sweep", 0, "", cases);
+      return new Suite("at least one seed", "sweep", 0, "", cases, "");
     }
 
     long failures() {
@@ -210,6 +236,11 @@ public final class JunitResults implements Results {
    * One element.
    *
    * @param failure why it failed; empty when it did not
+   * @param skipped why it was skipped; empty when it was not
    */
-  private record Case(String name, String failure) {}
+  private record Case(String name, String failure, String skipped) {
+    Case(String name, String failure) {
+      this(name, failure, "");
+    }
+  }
 }

@@ -88,6 +88,9 @@ public final class RunJson {
       json.writeStartObject();
       json.writeStringField("what", expectation.what());
       json.writeBooleanField("met", expectation.met());
+      if (expectation.untested()) {
+        json.writeBooleanField("tested", false);
+      }
       json.writeStringField("detail", expectation.detail());
       json.writeStringField("seeds", expectation.scope().label());
       json.writeEndObject();

@@ -15,6 +15,8 @@ public final class SweepSummary {
   private final long asked;
   private final Map<String, Integer> metInSome = new LinkedHashMap<>();
   private final Map<String, Judged> criteria = new LinkedHashMap<>();
+  private List<ExpectationResult> firstFailures = List.of();
+  private int untested;
   private int passed;
   private int failed;
   private OptionalLong firstFailingSeed = OptionalLong.empty();
@@ -33,8 +35,13 @@ public final class SweepSummary {
       passed++;
     } else {
       failed++;
+      if (run.report().expectations().stream().anyMatch(ExpectationResult::untested)) {
+        untested++;
+      }
       if (firstFailingSeed.isEmpty()) {
         firstFailingSeed = OptionalLong.of(run.report().seed());
+        firstFailures =
+            run.report().expectations().stream().filter(ExpectationResult::failsTheRun).toList();
       }
     }
     for (Criterion criterion : run.report().criteria()) {
@@ -59,6 +66,16 @@ public final class SweepSummary {
 
   public int failed() {
     return failed;
+  }
+
+  /** How many of the failed runs have an expectation that was not tested. */
+  public int untested() {
+    return untested;
+  }
+
+  /** The expectations that failed the first failing seed. */
+  public List<ExpectationResult> firstFailures() {
+    return firstFailures;
   }
 
   public OptionalLong firstFailingSeed() {

@@ -1,0 +1,208 @@
+package dev.skew.serve.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal.Answer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AlertGateTest {
+
+  private static final String CASES = "src/test/resources/alert-gates/";
+  private static final String DROPPED = CASES + "dropped.alertmanager.yml";
+  private static final String OTHER_JOB = CASES + "other-job.rules.yml";
+  private static final String NO_MATCH = "matches no series";
+  private static final String FIRES = "{ alert: A }";
+  private static final String SILENT = "{ alert: A, comparator: equal, value: 0 }";
+  private static final String PAGED =
+      "{ measure: longest-unpaged-outage, comparator: at-most, value: 90s }";
+  private static final String DOWN = "{ alert: A, expr: up == 0, labels: { severity: critical } }";
+
+  private static final String OUTAGE =
+      """
+      name: outage
+      duration: 3m
+      topology:
+        nodes: [{ role: etcd, count: 3 }, { role: client }]
+      workloads:
+        - { name: config, target: consensus, open: { rate: 2/s }, mix: { write: 1 }, start: 5s }
+      timeline:
+        - { at: 20s, for: 2m, fault: "chaos node crash --nodes etcd-0,etcd-1" }
+      expect:
+        - %s
+      """;
+
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  void unmatchedJobIsNotTestedUntilAProfileNamesIt() {
+    String scenario = CASES + "routine-restart.yaml";
+
+    assertFails(
+        type("run", scenario, "--rules", OTHER_JOB, "--alerts"),
+        "NOT TESTED",
+        "up{job=\"kube-etcd\"} matches no series (nearest: job=\"etcd\")");
+    assertFails(
+        type(
+            "run",
+            scenario,
+            "--rules",
+            OTHER_JOB,
+            "--profile",
+            "kube-prometheus",
+            "--seeds",
+            "1..1"),
+        "NOT MET",
+        "was 1",
+        "--profile kube-prometheus --seed 1");
+  }
+
+  @Test
+  void everyFormatSaysWhy() throws IOException {
+    String rule = "{ alert: A, expr: absent(missing) }";
+    Path page = directory.resolve("run.html");
+
+    assertFails(
+        run(FIRES, rule, "--format", "json", "--report", page.toString()),
+        "\"met\":false,\"tested\":false",
+        NO_MATCH);
+    assertThat(page).content().contains("NOT TESTED", NO_MATCH).doesNotContain(" s after #");
+    assertFails(
+        run("{ alert: A, in: some-seed }", rule, "--format", "junit"),
+        "<failure message=\"not tested: missing");
+    assertFails(run(SILENT, rule, "--seeds", "1..2"), "1 expectation not tested", NO_MATCH);
+    assertFails(
+        new Terminal(new Simulation()).watched().type(arguments("run", SILENT, rule)),
+        "NOT TESTED",
+        "missing data");
+  }
+
+  @Test
+  void failureOnlySeriesDoNotFailARunWithoutThatFailure() throws IOException {
+    String scenario =
+        write(
+            "healthy.yaml",
+            "name: healthy\nduration: 40s\ntopology: { nodes: [{ role: store, count: 3 }] }\n"
+                + "expect: [{ alert: ByzantineNode, comparator: equal, value: 0 }]");
+
+    assertThat(type("run", scenario).exitCode()).isZero();
+    assertFails(run(SILENT, "{ alert: A, expr: quarantined_node > 0 }"), "NOT TESTED");
+  }
+
+  @Test
+  void ruleThatFailsOnlyDuringTheOutageIsNotTested() throws IOException {
+    String rules =
+        "{ record: r, expr: 'sum by (job) (up) / on (job) (up == 0)' }, { alert: A, expr: r < 0 }";
+
+    assertFails(run(SILENT, rules), "NOT TESTED", "rule r failed to evaluate");
+  }
+
+  @Test
+  void skippedRuleIsNotTested() throws IOException {
+    String rules =
+        write(
+            "graphite.yml",
+            "groups: [{ name: h, type: graphite, rules: [{ alert: A, expr: 'sumSeries(a.*)' }] }]");
+
+    assertFails(
+        run(SILENT, "{ alert: B, expr: up == 0 }", "--rules", rules), "NOT TESTED", "skipped A");
+  }
+
+  @Test
+  void defaultDoesNotHideAMissingMetric() throws IOException {
+    assertFails(
+        run("{ metric: sum(missing) or vector(0), comparator: equal, value: 0 }", DOWN),
+        "NOT TESTED",
+        NO_MATCH);
+  }
+
+  @Test
+  void expectedAlertMustBeDelivered() throws IOException {
+    assertFails(
+        run(FIRES, DOWN, "--routing", DROPPED, "--seeds", "1..1"),
+        "receiver \"null\" has no integration");
+    assertFails(run(FIRES, DOWN, "--routing", CASES + "muted.alertmanager.yml"), "is muted");
+    assertFails(run(FIRES, DOWN, "--routing", routing("10m")), "resolved before group_wait");
+    assertThat(run(FIRES, DOWN, "--routing", routing("30s")).exitCode()).isZero();
+  }
+
+  @Test
+  void unpagedOutageNeedsNoAlertsOptionAndHonorsRouting() throws IOException {
+    assertThat(run(PAGED, DOWN).exitCode()).isZero();
+    assertThat(run(PAGED, DOWN, "--routing", routing("10s")).exitCode()).isZero();
+    assertFails(run(PAGED, DOWN, "--routing", routing("95s")), "NOT MET");
+    assertFails(run(PAGED, DOWN, "--routing", DROPPED), "has no integration");
+    assertFails(run(PAGED, DOWN, "--ignore-alert", "A"), "NOT MET");
+  }
+
+  @Test
+  void alertsThatAlwaysFireAreNotPages() throws IOException {
+    String always = "{ alert: A, expr: absent(missing) }, { alert: B, expr: vector(1) }";
+
+    assertFails(run(PAGED, always), "NOT TESTED");
+    assertFails(run(PAGED, always + ", { alert: C, expr: sum(up) > 99 }"), "NOT MET");
+  }
+
+  @Test
+  void searchWithoutFindingsFailsIfNothingCanPage() throws IOException {
+    String otherJob = "{ alert: A, expr: 'up{job=\"kube-etcd\"} == 0' }";
+
+    assertFails(
+        type(arguments("search", PAGED, otherJob, "--runs=1", "--grace=3m")),
+        "FAILED: not tested",
+        "nearest: job=\"etcd\"");
+    assertFails(
+        type(arguments("search", PAGED, DOWN, "--runs=1", "--grace=3m", "--routing", DROPPED)),
+        "no paging alert reaches anyone");
+    assertThat(
+            type(arguments(
+                    "search",
+                    PAGED,
+                    otherJob,
+                    "--runs=1",
+                    "--grace=3m",
+                    "--profile=kube-prometheus"))
+                .exitCode())
+        .isZero();
+  }
+
+  private String routing(String groupWait) throws IOException {
+    return write(
+        "routing.yml",
+        "route: { receiver: pager, group_wait: "
+            + groupWait
+            + " }\n"
+            + "receivers: [{ name: pager, webhook_configs: [{ url: 'http://127.0.0.1/' }] }]");
+  }
+
+  private Answer run(String expectation, String rules, String... options) throws IOException {
+    return type(arguments("run", expectation, rules, options));
+  }
+
+  private String[] arguments(String command, String expectation, String rules, String... options)
+      throws IOException {
+    String scenario = write("outage.yaml", OUTAGE.replace("%s", expectation));
+    String file =
+        write("rules.yml", "groups: [{ name: g, interval: 15s, rules: [" + rules + "] }]");
+    return Stream.concat(Stream.of(command, scenario, "--rules", file), Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  private String write(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text).toString();
+  }
+
+  private static Answer type(String... arguments) {
+    return new Terminal(new Simulation()).type(arguments);
+  }
+
+  private static void assertFails(Answer answer, String... texts) {
+    assertThat(answer.out()).as(answer.err()).contains(texts);
+    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
+  }
+}
