@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.CollectionNode;
@@ -87,7 +88,7 @@ public final class YamlEdit {
     return block.toString();
   }
 
-  /** Adds an entry to the map of a scalar: after it if it is written there, otherwise first. */
+  /** Adds an entry to the map of a scalar, after that scalar if it is written there. */
   public static String addAfter(YamlValue sibling, String key, String value) {
     YamlValue map = sibling.parent();
     String text = map.origin.text;
@@ -100,12 +101,21 @@ public final class YamlEdit {
         isQuoted(firstKey)
             ? YamlText.json(key) + ": " + YamlText.json(value)
             : key + ": " + plain(value);
-    if (!isInPlace(sibling)) {
+    // An override follows the merge key, because go-yaml v2 lets a later merge win.
+    YamlValue previous = isInPlace(sibling) ? sibling : lastOwnScalar(map);
+    if (previous == null) {
       return splice(map, first, first, entry + separator);
     }
-    int end = sibling.start() + sibling.source().stripTrailing().length();
+    int end = previous.start() + previous.source().stripTrailing().length();
     end = isFlow(map) ? end : lineEnd(text, end);
     return splice(map, end, end, separator + entry);
+  }
+
+  private static @Nullable YamlValue lastOwnScalar(YamlValue map) {
+    return map.peekEntries().values().stream()
+        .filter(value -> value.isScalar() && isInPlace(value))
+        .reduce((earlier, later) -> later)
+        .orElse(null);
   }
 
   /** Appends a map to a list. The comment is left out in flow style, which may be JSON. */

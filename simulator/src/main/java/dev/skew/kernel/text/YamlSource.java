@@ -10,6 +10,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 final class YamlSource {
   final String text;
   final Problems problems;
+  final YamlTree.Size size;
 
   /** The scalar that contains the text, as in a ConfigMap; null for the text of a file. */
   final @Nullable YamlValue container;
@@ -23,6 +24,7 @@ final class YamlSource {
     this.text = text;
     this.problems = problems;
     this.container = container;
+    size = container == null ? new YamlTree.Size() : container.origin.size;
     lineBreaks = IntStream.range(0, text.length()).filter(i -> text.charAt(i) == '\n').toArray();
     int[] pairs =
         IntStream.range(0, text.length())

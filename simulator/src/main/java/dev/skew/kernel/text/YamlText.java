@@ -2,8 +2,8 @@ package dev.skew.kernel.text;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes arbitrary text on one line of a YAML file, for parsers of YAML 1.1 and 1.2. */
 public final class YamlText {

@@ -1,14 +1,12 @@
 package dev.skew.kernel.text;
 
-import java.util.List;
 import java.util.ArrayList;
-import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.events.NodeEvent;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -16,12 +14,14 @@ import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** A YAML text as a tree with places, if it is one that can safely be walked. */
@@ -42,8 +42,13 @@ public final class YamlTree {
   private final Set<Node> path = Collections.newSetFromMap(new IdentityHashMap<>());
   private final boolean isStream;
   private final int maxNodes;
-  private int visited;
-  private long characters;
+  private final Size size;
+
+  /** What a file expands to, together with the texts embedded in it. */
+  static final class Size {
+    private int nodes;
+    private long characters;
+  }
 
   /**
    * What a text is meant to be, for messages.
@@ -53,7 +58,8 @@ public final class YamlTree {
    */
   public record Kind(String name, String needs) {}
 
-  private YamlTree(Kind kind, Problems problems, boolean isStream) {
+  private YamlTree(Kind kind, Problems problems, boolean isStream, Size size) {
+    this.size = size;
     this.isStream = isStream;
     this.maxNodes = isStream ? 2 * MAX_NODES : MAX_NODES;
     this.kind = kind;
@@ -62,13 +68,13 @@ public final class YamlTree {
 
   /** The root, or null when there is none or none that can be walked, which has been reported. */
   public static @Nullable Node read(String text, Kind kind, Problems problems) {
-    List<Node> roots = new YamlTree(kind, problems, false).roots(text);
+    List<Node> roots = new YamlTree(kind, problems, false, new Size()).roots(text);
     return roots.isEmpty() ? null : roots.get(0);
   }
 
   /** The roots of all documents; none if the text is empty or a problem was reported. */
-  static List<Node> readAll(String text, Kind kind, Problems problems) {
-    return new YamlTree(kind, problems, true).roots(text);
+  static List<Node> readAll(String text, Kind kind, Problems problems, Size size) {
+    return new YamlTree(kind, problems, true, size).roots(text);
   }
 
   private List<Node> roots(String text) {
@@ -78,8 +84,7 @@ public final class YamlTree {
           1,
           1,
           "",
-          "%s is limited to %d characters, got %d"
-              .formatted(kind.name(), limit, text.length()));
+          "%s is limited to %d characters, got %d".formatted(kind.name(), limit, text.length()));
       return List.of();
     }
     try {
@@ -160,16 +165,17 @@ public final class YamlTree {
 
   /** Counts what an alias stands for each time, so that a bomb shows before it goes off. */
   private boolean isWalkable(Node node) {
-    if (++visited > maxNodes) {
+    if (++size.nodes > maxNodes) {
       report(node.getStartMark(), "aliases expand to more than %d values".formatted(maxNodes));
       return false;
     }
-    characters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
-    if (isStream && (characters > MAX_STREAM_CHARACTERS || path.size() > MAX_STREAM_DEPTH)) {
+    size.characters += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+    if (isStream
+        && (size.characters > 2L * MAX_STREAM_CHARACTERS || path.size() > MAX_STREAM_DEPTH)) {
       report(
           node.getStartMark(),
           "aliases expand to more than %d characters or %d levels"
-              .formatted(MAX_STREAM_CHARACTERS, MAX_STREAM_DEPTH));
+              .formatted(2 * MAX_STREAM_CHARACTERS, MAX_STREAM_DEPTH));
       return false;
     }
     if (!path.add(node)) {

@@ -1,12 +1,12 @@
 package dev.skew.kernel.text;
 
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -44,20 +44,22 @@ public final class YamlValue {
   /** The whole of a text, or null where it is no YAML, which has been reported. */
   public static @Nullable YamlValue read(String text, YamlTree.Kind kind, Problems problems) {
     Node root = YamlTree.read(text, kind, problems);
-    return root == null ? null : new YamlValue(new YamlSource(text, problems, null), null, "", root, root);
+    return root == null
+        ? null
+        : new YamlValue(new YamlSource(text, problems, null), null, "", root, root);
   }
 
   /** The documents of a text that are not empty; none if it is invalid, which is reported. */
   public static List<YamlValue> readAll(String text, YamlTree.Kind kind, Problems problems) {
-    List<Node> roots = YamlTree.readAll(text, kind, problems);
-    return documents(roots, new YamlSource(text, problems, null), "");
+    YamlSource origin = new YamlSource(text, problems, null);
+    return documents(YamlTree.readAll(text, kind, problems, origin.size), origin, "");
   }
 
   /** The documents inside this scalar, as in a ConfigMap, with positions in the outer file. */
   public List<YamlValue> embedded(YamlTree.Kind kind) {
     YamlSource inner = new YamlSource(text(), origin.problems, this);
     Problems syntax = new Problems("");
-    List<Node> roots = YamlTree.readAll(inner.text, kind, syntax);
+    List<Node> roots = YamlTree.readAll(inner.text, kind, syntax, inner.size);
     for (Problem problem : syntax.inOrder()) {
       reject(inner.offset(problem.line(), problem.column()), problem.message());
     }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Proposes edits of a file that may give a rule another expression, the smallest edit first. */
 final class ExpressionEdits {
@@ -56,7 +55,8 @@ final class ExpressionEdits {
     }
     String old = normalized(PromqlEngine.format(difference.before()));
     for (YamlValue scalar : grafanaScalars(rule)) {
-      for (MatchResult match : CONSTANTS.stream().flatMap(each -> each.matcher(scalar.textAt()).results()).toList()) {
+      for (MatchResult match :
+          CONSTANTS.stream().flatMap(each -> each.matcher(scalar.textAt()).results()).toList()) {
         if (normalized(match.group()).equals(old) && edits.size() < MAX_CANDIDATES) {
           edits.add(YamlEdit.replace(scalar, match.start(), match.end(), replacement));
         }

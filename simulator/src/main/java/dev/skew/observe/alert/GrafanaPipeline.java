@@ -75,7 +75,9 @@ final class GrafanaPipeline {
     return value != null && value.number().equals(condition.compared());
   }
 
-  /** The clause that keeps an active alert until it passes its recovery threshold, if it has one. */
+  /**
+   * The clause that keeps an active alert until it passes its recovery threshold, if it has one.
+   */
   String recovery(Set<String> ruleLabels) {
     if (unrecovered.isEmpty()) {
       return "";
@@ -203,7 +205,9 @@ final class GrafanaPipeline {
         input.number(), Numbers.format(swaps ? last : first), Numbers.format(swaps ? first : last));
   }
 
-  /** One alert without labels. Conditions apply from left to right, and no data takes precedence. */
+  /**
+   * One alert without labels. Conditions apply from left to right, and no data takes precedence.
+   */
   private GrafanaValue classic(List<YamlValue> conditions, String refId) {
     Shape shape = new Shape(refId, Optional.of(List.of()), "");
     GrafanaValue all = null;

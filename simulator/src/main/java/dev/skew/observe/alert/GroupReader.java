@@ -1,30 +1,26 @@
 package dev.skew.observe.alert;
 
-import java.util.Collections;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
-import dev.skew.observe.promql.Mode;
-import dev.skew.observe.promql.Quotes;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlParseException;
+import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
-import dev.skew.observe.template.TemplateException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +31,26 @@ final class GroupReader {
   private static final List<String> ROOT_EXTENSIONS = List.of("namespace", "tenantID");
   private static final List<String> VMALERT_GROUP_KEYS =
       List.of(
-          "type", "concurrency", "eval_offset", "eval_delay", "eval_alignment", "params", "headers",
-          "notifier_headers", "tenant", "extra_filter_labels", "debug");
+          "type",
+          "concurrency",
+          "eval_offset",
+          "eval_delay",
+          "eval_alignment",
+          "params",
+          "headers",
+          "notifier_headers",
+          "tenant",
+          "extra_filter_labels",
+          "debug");
   private static final List<String> GROUP_EXTENSIONS =
       Stream.concat(
               VMALERT_GROUP_KEYS.stream(),
               Stream.of(
-                  "partial_response_strategy", "source_tenants", "evaluation_delay",
-                  "align_evaluation_time_on_interval", "remote_write"))
+                  "partial_response_strategy",
+                  "source_tenants",
+                  "evaluation_delay",
+                  "align_evaluation_time_on_interval",
+                  "remote_write"))
           .toList();
   private static final List<String> RULE_EXTENSIONS = List.of("debug", "update_entries_limit");
   private static final List<String> OFFSET_KEYS =
@@ -118,7 +126,15 @@ final class GroupReader {
 
   private RuleGroup group(YamlValue group, Set<String> names) {
     Map<String, YamlValue> fields =
-        fields(group, GROUP_EXTENSIONS, "name", "interval", "query_offset", "limit", "labels", "rules");
+        fields(
+            group,
+            GROUP_EXTENSIONS,
+            "name",
+            "interval",
+            "query_offset",
+            "limit",
+            "labels",
+            "rules");
     String name = text(fields, "name");
     if (name.isEmpty()) {
       group.reject("name is required and must not be empty");
@@ -168,10 +184,21 @@ final class GroupReader {
 
   private @Nullable Rule rule(YamlValue rule, Map<String, YamlValue> shared, String type) {
     Map<String, YamlValue> fields =
-        fields(rule, RULE_EXTENSIONS, "record", "alert", "expr", "for", "keep_firing_for", "labels", "annotations");
+        fields(
+            rule,
+            RULE_EXTENSIONS,
+            "record",
+            "alert",
+            "expr",
+            "for",
+            "keep_firing_for",
+            "labels",
+            "annotations");
     if (fields.containsKey("record") && fields.containsKey("alert")) {
       // Generated resources may have both keys, one of them with an empty string.
-      Stream.of("record", "alert").filter(key -> rule.textAt(key).isEmpty()).forEach(fields::remove);
+      Stream.of("record", "alert")
+          .filter(key -> rule.textAt(key).isEmpty())
+          .forEach(fields::remove);
     }
     boolean isRecording = fields.containsKey("record");
     if (isRecording == fields.containsKey("alert")) {
@@ -203,7 +230,9 @@ final class GroupReader {
   private @Nullable Rule recording(
       Map<String, YamlValue> fields, Map<String, YamlValue> labels, @Nullable Expr expression) {
     String name = text(fields, "record");
-    if (name.contains("{") || name.contains("}") || !isName(name, Quotes.isLegacyMetricName(name))) {
+    if (name.contains("{")
+        || name.contains("}")
+        || !isName(name, Quotes.isLegacyMetricName(name))) {
       reject(
           fields,
           "record",
@@ -212,7 +241,8 @@ final class GroupReader {
     }
     for (String key : List.of("for", "keep_firing_for", "annotations")) {
       YamlValue value = fields.get(key);
-      if (value != null && !(value.peekEntries().isEmpty() && value.textAt().matches("(0[smh]?)?"))) {
+      if (value != null
+          && !(value.peekEntries().isEmpty() && value.textAt().matches("(0[smh]?)?"))) {
         value.reject("is valid only in alerting rules, not in recording rules");
       }
     }

@@ -14,7 +14,7 @@ enum QueryLanguage {
   LOGQL;
 
   private static final Pattern STRING_OR_COMMENT =
-      Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`|#.*");
+      Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|'(?:[^'\\\\]++|\\\\.)*+'?|`[^`]*+`?|#.*");
   private static final Pattern LOG_SYNTAX =
       Pattern.compile(
           "(?:^|\\()\\s*+\\{[^{}]*+}\\s*+(?:\\[\\w++]\\s*+)?(?:\\|(?!\\|)|![=~>]\\s*+\")"

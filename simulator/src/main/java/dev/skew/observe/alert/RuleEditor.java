@@ -1,20 +1,22 @@
 package dev.skew.observe.alert;
 
-import dev.skew.kernel.text.YamlText;
-import dev.skew.observe.promql.Expr;
-import dev.skew.observe.alert.ExpressionEdits.Difference;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlEdit;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.ExpressionEdits.Difference;
 import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Changes the rules in the text of a file of any form, and reads each result to verify it. */
@@ -22,11 +24,13 @@ public final class RuleEditor {
   private final RuleFile.Dialect dialect;
   private String text;
   private RuleFile file;
+  private List<Rule.Alerting> alerts;
 
   public RuleEditor(RuleSource source, RuleFile.Dialect dialect) throws BadFileException {
     this.dialect = dialect;
     this.text = source.text();
     this.file = RuleFile.read(source.name(), text, dialect);
+    this.alerts = alerts(file);
   }
 
   public RuleSource source() {
@@ -38,7 +42,7 @@ public final class RuleEditor {
   }
 
   public List<Rule.Alerting> alerts() {
-    return alerts(file);
+    return alerts;
   }
 
   private static List<Rule.Alerting> alerts(RuleFile file) {
@@ -150,6 +154,7 @@ public final class RuleEditor {
       }
       text = edited;
       file = read;
+      alerts = alerts(read);
       return true;
     } catch (BadFileException e) {
       return false;
@@ -158,13 +163,14 @@ public final class RuleEditor {
 
   /** Every scalar of the groups, except those that are verified as parts of an alert. */
   private List<YamlValue> otherValues() {
-    List<Problem> alerts = alerts().stream().map(each -> place(name(each).parent())).toList();
+    Set<Problem> places =
+        alerts().stream().map(each -> place(name(each).parent())).collect(Collectors.toSet());
     List<YamlValue> scalars = new ArrayList<>();
-    documents().forEach(document -> collect(document.body(), alerts, scalars));
+    documents().forEach(document -> collect(document.body(), places, scalars));
     return scalars;
   }
 
-  private static void collect(YamlValue value, List<Problem> alerts, List<YamlValue> scalars) {
+  private static void collect(YamlValue value, Set<Problem> alerts, List<YamlValue> scalars) {
     Map<String, YamlValue> entries = value.peekEntries();
     if (value.isScalar()) {
       scalars.add(value);

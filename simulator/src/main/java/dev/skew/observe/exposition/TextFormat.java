@@ -1,11 +1,11 @@
 package dev.skew.observe.exposition;
 
 import dev.skew.observe.promql.Quotes;
-import java.util.StringJoiner;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import java.util.Locale;
+import java.util.StringJoiner;
 
 /** The two formats of exposition, where they differ. */
 public enum TextFormat {

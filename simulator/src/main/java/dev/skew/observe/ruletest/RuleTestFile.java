@@ -1,8 +1,8 @@
 package dev.skew.observe.ruletest;
 
-import dev.skew.observe.alert.SkippedRule;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.promql.Mode;
 import java.util.List;
 

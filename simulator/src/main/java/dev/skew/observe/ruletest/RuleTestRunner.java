@@ -1,6 +1,5 @@
 package dev.skew.observe.ruletest;
 
-import dev.skew.observe.alert.SkippedRule;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Phases;
@@ -8,6 +7,7 @@ import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.alert.WrittenSeries;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;

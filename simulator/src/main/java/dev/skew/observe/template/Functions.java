@@ -1,11 +1,11 @@
 package dev.skew.observe.template;
 
-import dev.skew.kernel.text.YamlText;
 import static dev.skew.observe.template.Function.Type.ANY;
 import static dev.skew.observe.template.Function.Type.SAMPLE;
 import static dev.skew.observe.template.Function.Type.STRING;
 import static dev.skew.observe.template.Function.Type.VECTOR;
 
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.Function.Body;

@@ -1,12 +1,12 @@
 package dev.skew.observe.template;
 
-import dev.skew.kernel.text.YamlText;
-import java.util.List;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.promql.GoTemplate;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** What templates do with texts. */
 final class Texts {

@@ -1,6 +1,5 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.PlainRules;
@@ -10,6 +9,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.Tuning.OfRule;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,15 +1,14 @@
 package dev.skew.serve.cli;
 
-import dev.skew.observe.pager.Routing;
-import java.util.Collections;
-import java.util.List;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.RuleDocument;
+import dev.skew.observe.pager.Routing;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What a YAML file is about, which its outermost keys tell. */
@@ -32,8 +31,16 @@ enum FileKind {
   private static final Set<String> SCENARIO_KEYS = Set.of("topology", "timeline", "expect");
   private static final Set<String> PROMETHEUS_KEYS = Set.of("global", "scrape_configs", "alerting");
   private static final Set<String> PROFILE_KEYS =
-      Set.of("extends", "promql_mode", "scrape_interval", "scrape_timeout", "evaluation_interval",
-          "labels", "relabel_configs", "metric_relabel_configs", "jobs");
+      Set.of(
+          "extends",
+          "promql_mode",
+          "scrape_interval",
+          "scrape_timeout",
+          "evaluation_interval",
+          "labels",
+          "relabel_configs",
+          "metric_relabel_configs",
+          "jobs");
 
   /** A file that is none of the others is a scenario, whose reader says what it lacks. */
   static FileKind of(String text) {

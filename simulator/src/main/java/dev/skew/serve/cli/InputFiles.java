@@ -92,7 +92,8 @@ final class InputFiles {
 
   /** A file of any kind. Its reader may have a lower limit. */
   static String anyText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.values()), "an input file", YamlTree.MAX_STREAM_CHARACTERS);
+    return text(
+        locate(file, BuiltIns.Kind.values()), "an input file", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
   private static String text(Path file, String what, int maxBytes) throws BadInputException {

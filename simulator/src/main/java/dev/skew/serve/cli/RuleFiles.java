@@ -1,12 +1,11 @@
 package dev.skew.serve.cli;
 
-import java.util.function.UnaryOperator;
-import dev.skew.observe.alert.PlainRules;
-import dev.skew.observe.alert.RuleSource;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
@@ -17,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,8 @@ import java.util.Set;
 final class RuleLoader {
   private static final int MAX_TOTAL_CHARACTERS = 32 << 20;
   private static final int MAX_LISTED = 5;
-  private static final Set<FileKind> COMPANIONS = Set.of(FileKind.RULE_TESTS, FileKind.ROUTING, FileKind.PROFILE);
+  private static final Set<FileKind> COMPANIONS =
+      Set.of(FileKind.RULE_TESTS, FileKind.ROUTING, FileKind.PROFILE);
 
   private final RuleFile.Dialect dialect;
   private final Set<Path> visited = new HashSet<>();

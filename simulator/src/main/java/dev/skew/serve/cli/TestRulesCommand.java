@@ -1,13 +1,12 @@
 package dev.skew.serve.cli;
 
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.observe.ruletest.RuleTestReport;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -33,7 +32,10 @@ final class TestRulesCommand implements Callable<Integer> {
 
   private final Console console;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test files, directories or built-in names.")
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = "Test files, directories or built-in names.")
   private List<Path> files = List.of();
 
   @Option(

@@ -1,7 +1,6 @@
 package dev.skew.observe.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
