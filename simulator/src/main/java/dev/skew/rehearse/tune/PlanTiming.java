@@ -1,0 +1,43 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+
+/**
+ * The phases of a planned run.
+ *
+ * @param warmUpMillis fills the longest range with healthy data; on a partly filled range, an error
+ *     ratio would cross its threshold sooner than in production
+ */
+public record PlanTiming(long warmUpMillis, long faultMillis, long recoveryMillis) {
+
+  private static final long MINUTE = 60_000;
+
+  /** Time for symptoms to build up and for Alertmanager to notify. */
+  private static final long MARGIN_MILLIS = 5 * MINUTE;
+
+  static PlanTiming of(List<RuleInputs> rules) {
+    long window = 0;
+    long fault = MARGIN_MILLIS;
+    for (RuleInputs rule : rules) {
+      window = Math.max(window, rule.windowMillis());
+      fault =
+          Math.max(
+              fault,
+              Math.min(rule.windowMillis(), 60 * MINUTE)
+                  + rule.forMillis()
+                  + rule.intervalMillis());
+    }
+    return new PlanTiming(
+        wholeMinutes(window + 2 * MINUTE),
+        wholeMinutes(fault + MARGIN_MILLIS),
+        wholeMinutes(Math.min(window, 5 * MINUTE) + 2 * MINUTE));
+  }
+
+  public long durationMillis() {
+    return warmUpMillis + faultMillis + recoveryMillis;
+  }
+
+  private static long wholeMinutes(long millis) {
+    return (millis + MINUTE - 1) / MINUTE * MINUTE;
+  }
+}

@@ -1,0 +1,166 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.rehearse.tune.UntestedRule.Cause;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Selects the systems whose metrics a set of rules reads, and sizes their runs. */
+final class Planner {
+
+  /** A selector that matches this many jobs, such as {@code up}, is about no particular system. */
+  private static final int GENERIC_JOBS = 4;
+
+  private final Map<String, List<Labels>> seriesByJob;
+  private final Set<PlannedSystem> selected = EnumSet.noneOf(PlannedSystem.class);
+  private final Map<PlannedSystem, List<RuleInputs>> evaluated = new EnumMap<>(PlannedSystem.class);
+  private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
+  private final Map<VectorSelector, Set<PlannedSystem>> systemsBySelector = new HashMap<>();
+
+  Planner(MonitoringProfile profile) {
+    this.seriesByJob = ReferenceSeries.byJob(profile);
+  }
+
+  void add(RuleBook book) {
+    RuleInputs.Resolver resolver = new RuleInputs.Resolver(book.groups());
+    SelectorCoverage everything = coverage(book, seriesByJob.keySet());
+    Map<PlannedSystem, SelectorCoverage> bySystem = new EnumMap<>(PlannedSystem.class);
+    for (PlannedSystem system : PlannedSystem.values()) {
+      bySystem.put(system, coverage(book, system.jobs()));
+    }
+    List<String> names = book.names();
+    for (int i = 0; i < names.size(); i++) {
+      Rule.Alerting rule = book.alerts().get(i);
+      if (Expressions.isHeartbeat(rule)) {
+        continue;
+      }
+      RuleCoverage coverage = everything.of(rule);
+      RuleInputs inputs = resolver.of(rule);
+      List<PlannedSystem> possible =
+          bySystem.entrySet().stream()
+              .filter(each -> each.getValue().of(rule).isTestable())
+              .map(Map.Entry::getKey)
+              .toList();
+      if (!coverage.isTestable()) {
+        untested.put(
+            rule,
+            new UntestedRule(
+                names.get(i), Cause.NO_SERIES, coverage.reason(), unknownMetric(coverage)));
+      } else if (inputs.excess().isPresent()) {
+        untested.put(rule, new UntestedRule(names.get(i), Cause.TOO_LONG, inputs.excess().get()));
+      } else if (possible.isEmpty()) {
+        untested.put(
+            rule,
+            new UntestedRule(
+                names.get(i),
+                Cause.NO_SERIES,
+                "it combines the metrics of several systems; use a scenario that has all of them"));
+      } else {
+        select(inputs, possible);
+      }
+    }
+  }
+
+  private void select(RuleInputs inputs, List<PlannedSystem> possible) {
+    Set<PlannedSystem> read = EnumSet.noneOf(PlannedSystem.class);
+    inputs
+        .selectors()
+        .forEach(each -> read.addAll(systemsBySelector.computeIfAbsent(each, this::systemsOf)));
+
+    boolean isAboutClocks = read.equals(Set.of(PlannedSystem.CLOCKS));
+    for (PlannedSystem system : possible) {
+      if (read.contains(system)) {
+        selected.add(system);
+      }
+      if (!isAboutClocks || read.contains(system)) {
+        evaluated.computeIfAbsent(system, key -> new ArrayList<>()).add(inputs);
+      }
+    }
+  }
+
+  private Set<PlannedSystem> systemsOf(VectorSelector selector) {
+    List<LabelMatcher> matchers = selector.allMatchers();
+    Set<PlannedSystem> systems = EnumSet.noneOf(PlannedSystem.class);
+    for (PlannedSystem system : PlannedSystem.values()) {
+      if (series(system.job()).stream()
+          .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
+        systems.add(system);
+      }
+    }
+    // A client metric can single out backends, as with server_address="etcd".
+    List<PlannedSystem> backends =
+        series("client").stream()
+            .filter(series -> matchers.stream().allMatch(each -> each.matches(series)))
+            .map(Planner::backend)
+            .toList();
+    if (!backends.contains(PlannedSystem.CLIENTS)) {
+      systems.remove(PlannedSystem.CLIENTS);
+      systems.addAll(backends);
+    }
+    boolean isAboutHosts =
+        selector.metric().matches("up|scrape_.*|process_.*|node_boot_time_seconds");
+    systems.remove(isAboutHosts ? PlannedSystem.CLOCKS : PlannedSystem.HOSTS);
+    return isAboutHosts && systems.size() >= GENERIC_JOBS
+        ? EnumSet.of(PlannedSystem.HOSTS)
+        : systems;
+  }
+
+  private static PlannedSystem backend(Labels client) {
+    String destination = client.get(client.has("destination") ? "destination" : "server_address");
+    return Stream.of(PlannedSystem.ETCD, PlannedSystem.STORE, PlannedSystem.MYSQL)
+        .filter(system -> system.job().equals(destination))
+        .findFirst()
+        .orElse(PlannedSystem.CLIENTS);
+  }
+
+  private SelectorCoverage coverage(RuleBook book, Collection<String> jobs) {
+    return new SelectorCoverage(
+        book.groups(), jobs.stream().flatMap(job -> series(job).stream()).toList());
+  }
+
+  private List<Labels> series(String job) {
+    return seriesByJob.getOrDefault(job, List.of());
+  }
+
+  private static Optional<String> unknownMetric(RuleCoverage coverage) {
+    return coverage.gaps().stream()
+        .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
+        .flatMap(gap -> Expressions.metrics(gap.expression()).stream())
+        .findFirst();
+  }
+
+  Optional<UntestedRule> untested(Rule.Alerting rule) {
+    return Optional.ofNullable(untested.get(rule));
+  }
+
+  List<PlannedScenario> scenarios(Model model) {
+    return selected.stream()
+        .map(
+            system ->
+                new PlannedScenario(
+                    system.label(),
+                    model,
+                    system.topology(),
+                    PlanTiming.of(evaluated.getOrDefault(system, List.of())),
+                    system.faults()))
+        .toList();
+  }
+}

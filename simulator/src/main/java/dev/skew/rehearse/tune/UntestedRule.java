@@ -1,0 +1,63 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A rule that a tuning could not exercise, or could exercise only in part.
+ *
+ * @param unknownMetric a metric that it needs and that no simulated target exports
+ */
+public record UntestedRule(
+    String rule, Cause cause, String reason, Optional<String> unknownMetric) {
+
+  UntestedRule(String rule, Cause cause, String reason) {
+    this(rule, cause, reason, Optional.empty());
+  }
+
+  /** Why a rule was not tested. */
+  public enum Cause {
+    NO_SERIES,
+    /** It was evaluated, but one of its selectors matches nothing. */
+    PARTIAL,
+    TOO_LONG,
+    SKIPPED;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** The untested rules of a file, in file order, followed by those that its reader skipped. */
+  public static List<UntestedRule> in(RuleFile file, Tuning tuning, Optional<TuningPlan> plan) {
+    List<UntestedRule> all = new ArrayList<>();
+    for (OfRule rule : tuning.rules()) {
+      plan.flatMap(each -> each.untested(rule.rule())).or(() -> observed(rule)).ifPresent(all::add);
+    }
+    file.skipped()
+        .forEach(
+            each ->
+                all.add(
+                    new UntestedRule(
+                        each.name(),
+                        Cause.SKIPPED,
+                        "skipped at " + each.place() + ": " + each.reason())));
+    return all;
+  }
+
+  private static Optional<UntestedRule> observed(OfRule rule) {
+    Optional<Silence> silence = rule.silence().filter(each -> !each.missing().isEmpty());
+    if (silence.isPresent()) {
+      return Optional.of(new UntestedRule(rule.name(), Cause.NO_SERIES, silence.get().reason()));
+    }
+    return rule.gaps().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new UntestedRule(
+                rule.name(), Cause.PARTIAL, "in part: " + String.join("; ", rule.gaps())));
+  }
+}
