@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.YamlText;
+import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.Tuning.OfRule;
@@ -43,7 +44,9 @@ public final class Figures {
 
   /** As {@code 2.5 [0.3, 9]}. */
   public static String rate(Interval rate) {
-    return "%s [%s, %s]".formatted(number(rate.value()), number(rate.low()), number(rate.high()));
+    return !Double.isFinite(rate.high())
+        ? "-"
+        : "%s [%s, %s]".formatted(number(rate.value()), number(rate.low()), number(rate.high()));
   }
 
   /** How often a rule fires for nothing. */
@@ -51,10 +54,15 @@ public final class Figures {
     return score.isAlwaysOn() ? "always firing" : rate(score.falseAlarmsPerWeek());
   }
 
-  static String number(double value) {
+  /** Why alerts of a rule reached no receiver. */
+  public static List<String> undelivered(OfRule rule) {
+    return rule.delivery().problems().stream().map(Undelivered::message).distinct().toList();
+  }
+
+  public static String number(double value) {
     return value == 0 || value >= 10
         ? String.format(Locale.ROOT, "%,.0f", value)
-        : String.format(Locale.ROOT, "%.1f", value);
+        : String.format(Locale.ROOT, value < 0.1 ? "%.1g" : "%.1f", value);
   }
 
   /** What a version changes, as it is written into the rule. */

@@ -11,7 +11,7 @@ import java.util.Locale;
  * All settings of a rule in one picture: how long the faults that it can find go unnoticed, against
  * false alarms. Best is what lies at the bottom left.
  */
-final class FrontPlot {
+public final class FrontPlot {
 
   private static final int LEFT = 60;
   private static final int RIGHT = 610;
@@ -29,7 +29,7 @@ final class FrontPlot {
     this.longest = Math.max(1, tried.stream().mapToDouble(this::unnoticed).max().orElse(1));
   }
 
-  static String of(OfRule rule) {
+  public static String of(OfRule rule) {
     return new FrontPlot(rule).draw();
   }
 
@@ -100,9 +100,13 @@ final class FrontPlot {
 
   private void marked(StringBuilder svg, Tried tried, String colour, String word) {
     point(svg, tried, 6, colour);
-    List<String> changes = Figures.changes(rule, tried.version());
-    String text = changes.isEmpty() ? word : word + ": " + String.join(", ", changes);
-    text(svg, (int) x(tried) + 10, (int) y(tried) + 4, "start", HtmlPage.escaped(text));
+    boolean isLeft = 2 * x(tried) < LEFT + RIGHT;
+    text(
+        svg,
+        (int) x(tried) + (isLeft ? 10 : -10),
+        (int) y(tried) + 4,
+        isLeft ? "start" : "end",
+        word);
   }
 
   private static void text(StringBuilder svg, int x, int y, String anchor, String text) {

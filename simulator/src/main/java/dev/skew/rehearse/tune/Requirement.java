@@ -4,6 +4,7 @@ import dev.skew.rehearse.tune.Score.Found;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,7 +47,10 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       } else if (this == RECALL || this == PRECISION) {
         if (SHARE.matcher(text).matches()) {
           double value = Double.parseDouble(text.replace("%", ""));
-          return text.endsWith("%") ? value / 100 : value;
+          double ratio = text.endsWith("%") ? value / 100 : value;
+          if (ratio <= 1) {
+            return ratio;
+          }
         }
       } else if (text.matches(Quantities.DURATION_PATTERN)) {
         return Quantities.duration(text).toMillis() / 1000.0;
@@ -60,12 +64,37 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
    *
    * @param what with the fault that it is about, where it is about one
    * @param found the value with what is known of its confidence, for people
+   * @param reasons why it was not met, beyond the value
    */
-  public record Judged(String what, boolean isMet, String found) {
+  public record Judged(String what, Status status, String found, List<String> reasons) {
+
+    public boolean isMet() {
+      return status == Status.MET;
+    }
+
+    /** For example, {@code not met, measured 0 % [0, 66]}. */
+    public String verdict() {
+      return status == Status.NOT_TESTED
+          ? "not tested, " + found
+          : (isMet() ? "met" : "not met") + ", measured " + found;
+    }
 
     /** What is wrong; empty where nothing is. */
     public String failure() {
-      return isMet ? "" : "measured " + found;
+      List<String> parts = new ArrayList<>(reasons);
+      parts.add(0, status == Status.NOT_TESTED ? verdict() : "measured " + found);
+      return isMet() ? "" : String.join("; ", parts);
+    }
+  }
+
+  /** The result of a check. Only {@link #MET} passes a gate. */
+  public enum Status {
+    MET,
+    NOT_MET,
+    NOT_TESTED;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -116,18 +145,23 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       case FALSE_PAGES -> {
         Interval rate = whole.falseAlarmsPerWeek();
         yield List.of(
-            whole.isSilent()
-                ? judged("", Double.NaN, "no data (no alert fired)")
+            whole.isSilent() || !Double.isFinite(rate.high())
+                ? judged("", Double.NaN, "no data (no alert fired or was delivered)")
                 : judged("", rate.value(), Figures.rate(rate) + " per week"));
       }
       default ->
           whole.found().entrySet().stream()
-              .map(each -> judged(" for " + each.getKey().label(), each.getValue()))
+              .map(each -> judge(each.getKey(), each.getValue()))
               .toList();
     };
   }
 
-  private Judged judged(String about, Found found) {
+  boolean isPerFault() {
+    return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
+  }
+
+  Judged judge(NamedFault fault, Found found) {
+    String about = " for " + fault.label();
     if (measure == Measure.RECALL) {
       return judged(about, found.recall().value(), Figures.share(found.recall()));
     }
@@ -137,6 +171,8 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
   /** What is not a number was not measured, and keeps nothing. */
   private Judged judged(String about, double value, String words) {
-    return new Judged(text + about, isUpper ? value <= bound : value >= bound, words);
+    boolean isMet = isUpper ? value <= bound : value >= bound;
+    Status failure = Double.isNaN(value) ? Status.NOT_TESTED : Status.NOT_MET;
+    return new Judged(text + about, isMet ? Status.MET : failure, words, List.of());
   }
 }

@@ -70,6 +70,9 @@ public final class TuningJson {
     }
     json.writeEndObject();
     mistakes(tuning.mistakes());
+    baseline(tuning.baseline());
+    strings(json, "notes", tuning.notes());
+    score("paged", tuning.paged());
     score("told", tuning.told());
     json.writeObjectFieldStart("receivers");
     for (Map.Entry<String, Score> each : tuning.receivers().entrySet()) {
@@ -77,17 +80,67 @@ public final class TuningJson {
     }
     json.writeEndObject();
     if (tuning.against().isPresent()) {
-      Tuning.Comparison comparison = tuning.against().get();
-      json.writeObjectFieldStart("against");
-      score("all", comparison.old());
-      json.writeObjectFieldStart("unnoticedSeconds");
-      for (var each : comparison.blindSeconds().entrySet()) {
-        Estimate longer = each.getValue();
-        interval(each.getKey().label(), new Interval(longer.mean(), longer.low(), longer.high()));
-      }
-      json.writeEndObject();
+      against(tuning.against().get());
+    }
+  }
+
+  private void against(Tuning.Comparison comparison) throws IOException {
+    json.writeObjectFieldStart("against");
+    score("all", comparison.old());
+    json.writeObjectFieldStart("unnoticedSeconds");
+    for (var each : comparison.blindSeconds().entrySet()) {
+      Estimate longer = each.getValue();
+      interval(each.getKey().label(), new Interval(longer.mean(), longer.low(), longer.high()));
+    }
+    json.writeEndObject();
+    json.writeEndObject();
+  }
+
+  /** Writes an array of strings. */
+  public static void strings(JsonGenerator json, String field, List<String> values)
+      throws IOException {
+    json.writeFieldName(field);
+    json.writeArray(values.toArray(String[]::new), 0, values.size());
+  }
+
+  private void baseline(List<Tuning.Routine> events) throws IOException {
+    json.writeArrayFieldStart("baseline");
+    for (Tuning.Routine each : events) {
+      json.writeStartObject();
+      json.writeStringField("scenario", each.scenario());
+      json.writeStringField("event", each.event());
+      number("perWeek", each.perWeek());
+      json.writeNumberField("runs", each.runs());
       json.writeEndObject();
     }
+    json.writeEndArray();
+  }
+
+  private void bounds(List<Bound> bounds) throws IOException {
+    json.writeArrayFieldStart("bounds");
+    for (Bound each : bounds) {
+      json.writeStartObject();
+      json.writeStringField("setting", each.setting());
+      json.writeStringField("event", each.event());
+      number("value", each.value());
+      json.writeStringField("text", each.text());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private void noise(List<Noise> sources) throws IOException {
+    json.writeArrayFieldStart("noise");
+    for (Noise each : sources) {
+      json.writeStartObject();
+      json.writeStringField("scenario", each.scenario());
+      json.writeStringField("event", each.event());
+      json.writeNumberField("firings", each.firings());
+      json.writeNumberField("runs", each.runs());
+      interval("perWeek", each.perWeek());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 
   private void mistakes(List<Mistake> mistakes) throws IOException {
@@ -98,11 +151,9 @@ public final class TuningJson {
       json.writeStringField("fault", each.fault().map(NamedFault::label).orElse(null));
       number("fromSeconds", each.fromMillis() / 1000.0);
       number("untilSeconds", each.untilMillis() / 1000.0);
-      json.writeArrayFieldStart("alarms");
-      for (String alarm : each.alarms()) {
-        json.writeString(alarm);
-      }
-      json.writeEndArray();
+      strings(json, "alarms", each.alarms());
+      json.writeStringField("scenario", each.trial().scenario().name());
+      json.writeStringField("event", each.event().orElse(null));
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -113,6 +164,10 @@ public final class TuningJson {
     json.writeStringField("name", rule.name());
     setting(rule.rule());
     score("score", rule.score());
+    json.writeBooleanField("heartbeat", rule.isHeartbeat());
+    strings(json, "notes", rule.notes());
+    strings(json, "undelivered", Figures.undelivered(rule));
+    bounds(rule.bounds());
     if (rule.silence().isPresent()) {
       json.writeObjectFieldStart("silence");
       json.writeBooleanField("tested", rule.silence().get().isTested());
@@ -127,6 +182,7 @@ public final class TuningJson {
       setting(advice.version().rule());
       score("before", advice.before());
       score("after", advice.after());
+      bounds(advice.bounds());
       json.writeEndObject();
     }
     json.writeEndObject();
@@ -170,6 +226,7 @@ public final class TuningJson {
     interval("falseAlarmsPerWeek", score.falseAlarmsPerWeek());
     json.writeBooleanField("alwaysOn", score.isAlwaysOn());
     number("resetSeconds", score.reset(50));
+    noise(score.noise());
     json.writeEndObject();
   }
 

@@ -1,27 +1,29 @@
 package dev.skew.serve.cli;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.tune.BetterFile;
-import dev.skew.rehearse.tune.Outcome;
-import dev.skew.rehearse.tune.Experiment;
-import dev.skew.rehearse.tune.Trial;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.backtest.HistoryException;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.Gate;
 import dev.skew.rehearse.tune.Requirement;
+import dev.skew.rehearse.tune.RoutineRates;
 import dev.skew.rehearse.tune.RuleBook;
 import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.rehearse.tune.Tuning.Seeds;
-import dev.skew.rehearse.tune.TuningPage;
+import dev.skew.rehearse.tune.TuningPlan;
 import dev.skew.serve.result.TuneReport;
+import dev.skew.serve.result.TuneSections;
 import dev.skew.serve.result.Words;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -36,10 +38,7 @@ import picocli.CommandLine.TypeConversionException;
     description = {
       "Evaluate alert rules against simulated faults and recommend changes.",
       "",
-      "Reports recall, time to detect and false positives. Each seed runs once with"
-          + " one of the scenario's faults, in rotation, and once with no fault. "
-          + "Thresholds and 'for' durations are selected on the first half of the seeds "
-          + "and validated on the second half."
+      "Shows which alerts page for each fault and how soon, which faults nothing detects, and which rules fire during routine events. Without --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
     })
 final class TuneCommand implements Callable<Integer> {
 
@@ -48,23 +47,27 @@ final class TuneCommand implements Callable<Integer> {
   private final Services services;
   private final Console console;
 
-  @Parameters(paramLabel = "RULES", description = "Prometheus rule file or built-in name.")
-  private Path rules = Path.of("");
+  @Parameters(
+      paramLabel = "RULES",
+      arity = "1..*",
+      description = "Rule files, directories or built-in names.")
+  private List<Path> rules = new ArrayList<>();
 
-  @Option(
-      names = "--scenario",
-      paramLabel = "FILE",
-      required = true,
-      description = "Scenario with the faults to detect: a file or built-in name.")
-  private Path scenario = Path.of("");
+  @Mixin private TuneScenarios scenarios = new TuneScenarios();
 
   @Option(
       names = "--seeds",
       paramLabel = "A..B",
       converter = SeedRange.Converter.class,
-      defaultValue = "1..100",
-      description = "Seed range, at least two seeds (default: ${DEFAULT-VALUE}).")
-  private SeedRange seeds = new SeedRange(1, 100);
+      description =
+          "Seed range, at least two seeds (default: 1..100 with --scenario; 1..4 for the automatic plan and with --per-entry).")
+  private @Nullable SeedRange seeds;
+
+  @Option(
+      names = "--routine",
+      paramLabel = "RATES",
+      description = "Weekly rates of routine events, such as rolling-restart=2,pause=0, or off.")
+  private @Nullable String routine;
 
   @Option(
       names = "--quiet-seeds",
@@ -76,8 +79,8 @@ final class TuneCommand implements Callable<Integer> {
   @Option(
       names = "--against",
       paramLabel = "RULES",
-      description = "Baseline rules to compare with on the same seeds.")
-  private @Nullable Path against;
+      description = "Baseline rules to compare with on the same seeds. Repeatable.")
+  private List<Path> against = new ArrayList<>();
 
   @Option(
       names = {"--alertmanager", "--routing"},
@@ -92,14 +95,31 @@ final class TuneCommand implements Callable<Integer> {
       paramLabel = "LIST",
       converter = Requirements.class,
       description =
-          "Exit 1 unless the rule file meets these requirements, such as "
+          "Exit 1 unless the rules meet these requirements, such as "
               + "recall>=0.95,p95-delay<=2m,false-pages<=1/week.")
   private List<Requirement> requirements = List.of();
 
   @Option(
+      names = "--allow-untested",
+      description =
+          "Let --require pass although some rules are skipped, too long or match no series.")
+  private boolean allowsUntested;
+
+  @Option(
+      names = "--allow-undelivered",
+      description = "Let --require pass although the routing drops or mutes some alerts.")
+  private boolean allowsUndelivered;
+
+  @Option(
+      names = "--details",
+      description = "Also print the plan, all statistics and every untested rule.")
+  private boolean isDetailed;
+
+  @Option(
       names = "--write",
-      paramLabel = "FILE",
-      description = "Write a copy of the rule file with the recommendations applied.")
+      paramLabel = "PATH",
+      description =
+          "Write a copy of the rules with the recommendations applied: a file, or a directory for several files.")
   private @Nullable Path better;
 
   @Option(
@@ -129,7 +149,7 @@ final class TuneCommand implements Callable<Integer> {
       description = "Output format: text, json, html or junit (default: ${DEFAULT-VALUE}).")
   private TuneFormat format = TuneFormat.TEXT;
 
-  @Mixin private ModelOption model = new ModelOption();
+  @Mixin private HistoryOptions history = new HistoryOptions();
 
   TuneCommand(Services services, Console console) {
     this.services = services;
@@ -152,85 +172,102 @@ final class TuneCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     requirePossible();
-    String text = InputFiles.ruleText(rules);
-    RuleFile file = read(rules, text);
-    Routing whoIsTold = RuleFiles.routing(routing);
-    RuleBook book = book(file, whoIsTold);
+    Map<String, Double> rates = rates();
+    TuneScenarios.Selection selection = scenarios.read(services, console);
+    RuleFiles files = read(rules, selection);
+    Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
+    RuleBook book = book(files, routes);
     Optional<RuleBook> old =
-        against == null
-            ? Optional.empty()
-            : Optional.of(book(read(against, InputFiles.ruleText(against)), whoIsTold));
-    Experiment rehearsal =
-        Experiment.byClass(
-            ScenarioFile.read(scenario, services.parser(), model.value()).scenario());
-    if (rehearsal.faults().isEmpty()) {
-      throw new BadInputException(scenario + ": no faults to detect; add a fault to the timeline");
+        against.isEmpty() ? Optional.empty() : Optional.of(book(read(against, selection), routes));
+    Optional<TuningPlan> plan = scenarios.plan(selection, book, old, console);
+    if (scenarios.isDryRun()) {
+      new TuneText(console).write(TuneSections.plan(plan.orElseThrow()));
+      return ExitCode.MET;
     }
+    RuleOutput output = better == null ? null : RuleOutput.of(files, better);
     TuneExport target = export == null ? null : TuneExport.into(export);
-    Tuner.Setup setup = Tuner.Setup.of(book, List.of(rehearsal), Seeds.of(seeds.first(), seeds.last()));
-    setup = old.map(setup::against).orElse(setup);
-    setup = quietSeeds == null ? setup : setup.quietSeeds(quietSeeds.first(), quietSeeds.last());
-    Tuning tuning = run(new Tuner(services.runner(), setup));
-    TuneReport report = TuneReport.of(file, tuning, requirements, routing != null);
-    format.write(report, console);
-    writeFiles(report, text);
+    Seeds halves = Seeds.of(seeds().first(), seeds().last());
+    Tuner.Setup setup =
+        plan.map(each -> each.setup(book, halves))
+            .orElseGet(() -> Tuner.Setup.of(book, selection.experiments(), halves))
+            .rates(rates);
+    Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
+    Tuning tuning =
+        new TuneRunner(tuner, console, services.wallNanos())
+            .run(jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
+    Gate gate = new Gate(requirements, routing != null, allowsUntested, allowsUndelivered);
+    TuneReport report = TuneReport.of(files.merged(), tuning, gate, plan, selection.profile());
+    format.write(report, isDetailed, console);
+    if (page != null) {
+      TuneExport.write(page, report.html());
+    }
+    if (output != null) {
+      sayHowToCheck(output.write(tuning), tuning);
+    }
     if (target != null) {
-      target.write(
-          tuning,
-          services.runner(),
-          new RuleFiles(
-              List.of(InputFiles.locate(rules, BuiltIns.Kind.RULES)),
-              file.groups(),
-              rehearsal.scenario().model()),
-          console);
+      target.write(tuning, services.runner(), files, console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private void writeFiles(TuneReport report, String text) throws BadInputException {
-    if (page != null) {
-      write(page, TuningPage.of(report.file(), report.tuning(), report.judged()));
+  private SeedRange seeds() {
+    return seeds == null ? scenarios.defaultSeeds() : seeds;
+  }
+
+  private Map<String, Double> rates() throws BadInputException {
+    try {
+      return routine == null ? Map.of() : RoutineRates.parse(routine);
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException("--routine: " + e.getMessage());
     }
-    if (better == null) {
+  }
+
+  /** Adds the evidence for false positives: quiet seeds and history. */
+  private Tuner tuner(Tuner.Setup base, MonitoringProfile profile) throws BadInputException {
+    Tuner.Setup setup =
+        quietSeeds == null ? base : base.quietSeeds(quietSeeds.first(), quietSeeds.last());
+    List<RuleGroup> groups = new ArrayList<>(setup.book().groups());
+    setup.old().ifPresent(old -> groups.addAll(old.groups()));
+    setup.experiments().stream()
+        .limit(1)
+        .forEach(each -> groups.addAll(each.scenario().builtInRules()));
+    Optional<History> evidence =
+        history.load(
+            groups, profile.equals(MonitoringProfile.DEFAULT) ? null : profile.mode(), console);
+    try {
+      return new Tuner(services.runner(), evidence.map(setup::history).orElse(setup));
+    } catch (IllegalArgumentException | HistoryException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void sayHowToCheck(List<Path> written, Tuning tuning) {
+    if (format != TuneFormat.TEXT) {
       return;
     }
-    try {
-      write(better, BetterFile.of(rules.toString(), text, report.tuning()));
-    } catch (BadFileException e) {
-      throw new BadInputException(
-          better
-              + ": not written: cannot edit the YAML layout of "
-              + rules
-              + "; apply the recommendations manually");
+    String target = String.valueOf(written.size() == 1 ? written.get(0) : better);
+    if (tuning.additions().isEmpty()
+        && tuning.rules().stream().allMatch(rule -> rule.advice().isEmpty())) {
+      console.out().printf("%nRules written to %s, unchanged.%n", target);
+      return;
     }
-    if (format == TuneFormat.TEXT) {
-      sayHowToCheck(better);
+    StringBuilder options = new StringBuilder();
+    if (!rules.contains(better)) {
+      rules.forEach(path -> options.append(" --against ").append(Words.quoted(path.toString())));
     }
-  }
-
-  private static void write(Path file, String text) throws BadInputException {
-    try {
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new BadInputException(file + ": " + InputFiles.reason(file, e));
-    }
-  }
-
-  /** What is claimed can be tried on futures that nobody has seen, with the two files. */
-  private void sayHowToCheck(Path file) {
+    options.append(scenarios.arguments());
+    options.append(routing == null ? "" : " --routing " + Words.quoted(routing.toString()));
+    options.append(routine == null ? "" : " --routine " + Words.quoted(routine));
     console
         .out()
         .printf(
-            "%nRecommended rules written to %s. To validate them on new seeds:%n  %s "
-                + "tune %s --against %s --scenario %s%s --seeds %d..%d%n",
-            file,
+            "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
+            target,
             services.program(),
-            Words.quoted(file.toString()),
-            Words.quoted(rules.toString()),
-            Words.quoted(scenario.toString()),
-            model.argument(),
-            seeds.last() + 1,
-            seeds.last() + seeds.count());
+            Words.quoted(target),
+            options,
+            seeds().last() + 1,
+            seeds().last() + seeds().count());
   }
 
   /** Before the runs, so that a bad path costs nothing. */
@@ -247,41 +284,37 @@ final class TuneCommand implements Callable<Integer> {
     if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
       throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
     }
+    if (scenarios.isDryRun()
+        && (!requirements.isEmpty()
+            || format != TuneFormat.TEXT
+            || better != null
+            || page != null
+            || export != null)) {
+      throw new BadInputException(
+          "--dry-run has no results; remove --require, --format, --write, --report and --export");
+    }
     if (format == TuneFormat.JUNIT && requirements.isEmpty()) {
       throw new BadInputException("--format junit requires --require");
     }
-    if (seeds.count() < 2) {
+    if (seeds().count() < 2) {
       throw new BadInputException(
           "--seeds: at least two seeds are required, one half to select settings and "
               + "one to validate them; use a range such as 1..100");
     }
   }
 
-  private static RuleFile read(Path file, String text) throws BadInputException {
+  private RuleFiles read(List<Path> paths, TuneScenarios.Selection selection)
+      throws BadInputException {
+    RuleFiles files = RuleFiles.read(paths, selection.model(), selection.profile().dialect());
+    files.printNotes(console);
+    return files;
+  }
+
+  private static RuleBook book(RuleFiles files, Routing routing) throws BadInputException {
     try {
-      return RuleFile.read(file.toString(), text, RuleFile.Dialect.DEFAULT);
+      return RuleBook.of(files.merged(), routing);
     } catch (BadFileException e) {
       throw new BadInputException(e.problems().stream().map(Object::toString).toList());
     }
-  }
-
-  private static RuleBook book(RuleFile file, Routing routing) throws BadInputException {
-    try {
-      return RuleBook.of(file, routing);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
-    }
-  }
-
-  private Tuning run(Tuner tuner) throws Sweep.RunFailedException, InterruptedException {
-    StudyProgress progress = new StudyProgress(console, tuner.runs(), "run", services.wallNanos());
-    progress.show();
-    while (tuner.done() < tuner.runs()) {
-      List<Trial> batch = tuner.next();
-      new Sweep(new SeedRange(0, batch.size() - 1), jobs == null ? Runtime.getRuntime().availableProcessors() : jobs)
-          .run(i -> tuner.run(batch.get((int) i)), outcome -> { tuner.add(outcome); progress.onDone(""); return true; });
-    }
-    console.clearLive();
-    return tuner.tuning();
   }
 }

@@ -1,10 +1,13 @@
 package dev.skew.serve.cli;
 
-import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.Trial;
 import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.serve.result.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,22 +30,49 @@ record TuneExport(Path folder) {
     }
   }
 
+  /** Each scenario of a plan, and under {@code faults} one for each fault on its own. */
+  void write(TuningPlan plan, Console console) throws BadInputException {
+    Path single = into(folder.resolve("faults")).folder();
+    for (PlannedScenario each : plan.scenarios()) {
+      Path file = folder.resolve(each.name() + ".yaml");
+      write(file, each.text());
+      for (PlannedFault fault : each.faults()) {
+        write(single.resolve(fault.name() + ".yaml"), each.withFaults(List.of(fault)).text());
+      }
+      console
+          .err()
+          .println(
+              "plan written; use it with --per-entry --scenario " + Words.quoted(file.toString()));
+    }
+  }
+
+  static void write(Path file, String text) throws BadInputException {
+    try {
+      Files.writeString(file, text);
+    } catch (IOException e) {
+      throw new BadInputException(file + ": " + InputFiles.reason(file, e));
+    }
+  }
+
   /** A test for promtool and the telemetry of each mistake. */
   void write(Tuning tuning, SimulationRunner runner, RuleFiles rules, Console console)
       throws BadInputException {
     if (tuning.mistakes().isEmpty()) {
       console.err().println("no missed faults or false positives to export to " + folder);
     }
-    Set<Optional<NamedFault>> written = new HashSet<>();
+
+    Set<List<String>> written = new HashSet<>();
     for (Tuning.Mistake each : tuning.mistakes()) {
-      if (!written.add(each.fault())) {
+      Trial trial = each.trial();
+      if (!written.add(List.of(trial.scenario().name(), trial.label()))) {
         continue; // the first of each kind is enough to learn from
       }
-      RunRequest request = each.trial().request();
-      Monitoring monitoring = each.trial().monitoring();
-      runner.run(request, monitoring);
-      String fault = each.fault().map(what -> what.label()).orElse("quiet");
-      String name = "%s-%d-%s".formatted(tuning.scenario(), each.seed(), fault);
+      Monitoring monitoring = trial.monitoring();
+      runner.run(trial.request(), monitoring);
+      String name =
+          "%s-%d-%s"
+              .formatted(
+                  trial.scenario().name(), each.seed(), trial.label().replaceAll("[^\\w-]+", "-"));
       for (Export.Form form : List.of(Export.Form.PROMTOOL, Export.Form.OPENMETRICS)) {
         Path file = folder.resolve(form.fileName(name));
         new Export(form, Optional.of(file)).write(monitoring, rules, name);

@@ -4,65 +4,108 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.ProfileProposal;
+import dev.skew.rehearse.tune.FaultResponse;
+import dev.skew.rehearse.tune.Gate;
+import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.Requirement;
-import dev.skew.rehearse.tune.Score;
 import dev.skew.rehearse.tune.Tuning;
-import dev.skew.rehearse.tune.TuningJson;
+import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.rehearse.tune.UntestedRule;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * What there is to say of a rule file.
+ * The result of tuning a set of rules.
  *
- * @param findings what its text alone shows
- * @param judged what was required of it
+ * @param findings lint findings
+ * @param judged the results of the gate
+ * @param plan empty if the user chose the scenarios
+ * @param proposal a profile under which more rules can be tested
  */
 public record TuneReport(
-    String file, List<Finding> findings, Tuning tuning, List<Requirement.Judged> judged) {
-
-  private static final long SCRAPE_MILLIS = 15_000;
+    String file,
+    List<Finding> findings,
+    Tuning tuning,
+    List<Requirement.Judged> judged,
+    Optional<TuningPlan> plan,
+    List<UntestedRule> untested,
+    Optional<ProfileProposal> proposal) {
 
   /**
-   * Judges a file by what many futures have shown.
+   * A report on a given scenario with the default profile.
    *
-   * @param isByPages whether what people are told counts, and not when alerts fire
+   * @param isByPages whether notifications count instead of firing alerts
    */
   public static TuneReport of(
       RuleFile file, Tuning tuning, List<Requirement> requirements, boolean isByPages) {
-    Score heard = isByPages ? tuning.told() : tuning.whole();
-    return new TuneReport(
-        file.name(),
-        RuleLint.findings(file, SCRAPE_MILLIS),
+    return of(
+        file,
         tuning,
-        requirements.stream().flatMap(each -> each.judge(heard).stream()).toList());
+        new Gate(requirements, isByPages, false, false),
+        Optional.empty(),
+        MonitoringProfile.DEFAULT);
   }
 
-  /** Whether the file keeps everything that was required. */
+  public static TuneReport of(
+      RuleFile file,
+      Tuning tuning,
+      Gate gate,
+      Optional<TuningPlan> plan,
+      MonitoringProfile profile) {
+    List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);
+    return new TuneReport(
+        file.name(),
+        RuleLint.findings(file, profile.longestScrapeInterval().toMillis()),
+        tuning,
+        gate.judge(tuning, untested),
+        plan,
+        untested,
+        untested.isEmpty() ? Optional.empty() : ProfileProposal.find(file.groups(), profile));
+  }
+
+  /** Whether the gate passes. */
   public boolean isMet() {
     return judged.stream().allMatch(Requirement.Judged::isMet);
   }
 
+  public String title() {
+    return plan.isPresent() ? file : file + " in " + tuning.scenario();
+  }
+
+  public List<FaultResponse> matrix() {
+    return FaultResponse.matrix(tuning, untested);
+  }
+
+  /** The rows of the matrix by scenario, in the order of the plan. */
+  public Map<String, List<FaultResponse>> matrixByScenario() {
+    List<FaultResponse> rows = matrix();
+    if (plan.isEmpty()) {
+      return Map.of(tuning.scenario(), rows);
+    }
+    Map<String, List<FaultResponse>> blocks = new LinkedHashMap<>();
+    for (PlannedScenario scenario : plan.get().scenarios()) {
+      blocks.put(
+          scenario.name(),
+          scenario.faults().stream()
+              .flatMap(
+                  fault -> rows.stream().filter(row -> row.fault().label().equals(fault.name())))
+              .toList());
+    }
+    return blocks;
+  }
+
+  /** A self-contained page. */
+  public String html() {
+    return TunePage.of(this);
+  }
+
   /** Writes the fields of one object. */
   public void writeTo(JsonGenerator json) throws IOException {
-    json.writeStringField("file", file);
-    json.writeArrayFieldStart("findings");
-    for (Finding finding : findings) {
-      json.writeStartObject();
-      json.writeStringField("check", finding.check());
-      json.writeStringField("problem", finding.problem().toString());
-      json.writeStringField("better", finding.better());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    TuningJson.write(json, tuning);
-    json.writeArrayFieldStart("required");
-    for (Requirement.Judged each : judged) {
-      json.writeStartObject();
-      json.writeStringField("what", each.what());
-      json.writeBooleanField("met", each.isMet());
-      json.writeStringField("found", each.found());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    TuneReportJson.write(json, this);
   }
 }

@@ -1,0 +1,103 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.tune.Requirement.Judged;
+import dev.skew.rehearse.tune.Requirement.Status;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks requirements, and that they are not met vacuously.
+ *
+ * @param isRouted whether the user gave a routing configuration, so that notifications count
+ *     instead of firing alerts
+ * @param allowsUntested accept untested rules, provided that some rule was tested
+ * @param allowsUndelivered accept alerts that the routing drops; they still detect nothing
+ */
+public record Gate(
+    List<Requirement> requirements,
+    boolean isRouted,
+    boolean allowsUntested,
+    boolean allowsUndelivered) {
+
+  public static final String ALL_TESTED = "all rules are tested";
+  public static final String ALL_DELIVERED = "all alerts can be delivered";
+
+  public Gate {
+    requirements = List.copyOf(requirements);
+  }
+
+  /** The result of each requirement, followed by any implicit check that failed. */
+  public List<Judged> judge(Tuning tuning, List<UntestedRule> untested) {
+    if (requirements.isEmpty()) {
+      return List.of();
+    }
+    boolean isVacuous =
+        tuning.whole().found().isEmpty() || FaultResponse.evaluated(tuning, untested).isEmpty();
+    boolean isIncomplete = !untested.isEmpty() && !allowsUntested;
+    Score score = isRouted ? tuning.told() : tuning.whole();
+    List<Judged> results = new ArrayList<>();
+    for (Requirement each : requirements) {
+      if (isVacuous) {
+        results.add(
+            new Judged(each.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
+      } else if (each.isPerFault()) {
+        score
+            .found()
+            .forEach(
+                (fault, found) ->
+                    results.add(explained(each.judge(fault, found), fault, tuning, isIncomplete)));
+      } else {
+        results.addAll(each.judge(score));
+      }
+    }
+    if (isIncomplete) {
+      results.add(
+          new Judged(
+              ALL_TESTED,
+              Status.NOT_TESTED,
+              untested.size() + " untested",
+              untested.stream().map(each -> each.rule() + ": " + each.reason()).toList()));
+    }
+    List<String> dropped = dropped(tuning);
+    if (isRouted && !allowsUndelivered && !dropped.isEmpty()) {
+      results.add(
+          new Judged(ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
+    }
+    return results;
+  }
+
+  private Judged explained(Judged result, NamedFault fault, Tuning tuning, boolean isIncomplete) {
+    if (result.status() != Status.NOT_MET) {
+      return result;
+    }
+    if (isIncomplete && FaultResponse.detection(tuning.whole(), fault).isEmpty()) {
+      return new Judged(
+          result.what(),
+          Status.NOT_TESTED,
+          result.found(),
+          List.of("no tested rule detects it, but an untested rule might"));
+    }
+    List<String> reasons =
+        tuning.rules().stream()
+            .filter(rule -> isRouted && FaultResponse.detection(rule.score(), fault).isPresent())
+            .flatMap(
+                rule ->
+                    Figures.undelivered(rule).stream().map(reason -> rule.name() + ": " + reason))
+            .toList();
+    return new Judged(result.what(), result.status(), result.found(), reasons);
+  }
+
+  /** Inhibition is intended, and so is dropping heartbeats and informational alerts. */
+  private static List<String> dropped(Tuning tuning) {
+    return tuning.rules().stream()
+        .filter(rule -> !rule.isHeartbeat() && Severity.of(rule.rule()) != Severity.INFO)
+        .flatMap(
+            rule ->
+                rule.delivery().problems().stream()
+                    .filter(each -> each.cause() != Undelivered.Cause.INHIBITED)
+                    .map(each -> rule.name() + ": " + each.message()))
+        .distinct()
+        .toList();
+  }
+}

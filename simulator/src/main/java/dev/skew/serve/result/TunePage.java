@@ -1,0 +1,122 @@
+package dev.skew.serve.result;
+
+import com.samskivert.mustache.Mustache;
+import dev.skew.rehearse.review.HtmlPage;
+import dev.skew.rehearse.tune.FaultResponse;
+import dev.skew.rehearse.tune.Figures;
+import dev.skew.rehearse.tune.FrontPlot;
+import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Tuning;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** A tuning report as a self-contained HTML page. */
+final class TunePage {
+
+  private TunePage() {}
+
+  static String of(TuneReport report) {
+    TuneSections content = new TuneSections(report, true);
+    List<Map<String, Object>> matrices = new ArrayList<>();
+    report
+        .matrixByScenario()
+        .forEach((name, rows) -> matrices.add(matrix(name, rows, report.tuning())));
+    Map<String, Object> values =
+        Map.of(
+            "title", report.title(),
+            "introduction", content.introduction(),
+            "matrices", matrices,
+            "sections", content.sections().stream().map(TunePage::section).toList(),
+            "plots",
+                report.tuning().rules().stream()
+                    .filter(rule -> rule.choice().tried().size() > 1)
+                    .filter(rule -> rule.score().findsAnything() || rule.advice().isPresent())
+                    .map(rule -> Map.of("name", rule.name(), "svg", FrontPlot.of(rule)))
+                    .toList(),
+            "scenarios",
+                report.plan().stream()
+                    .flatMap(plan -> plan.scenarios().stream())
+                    .map(each -> Map.of("name", each.name(), "text", each.text()))
+                    .toList());
+    try (Reader template =
+        new InputStreamReader(
+            Objects.requireNonNull(TunePage.class.getResourceAsStream("tune.mustache")),
+            StandardCharsets.UTF_8)) {
+      return HtmlPage.head(report.title())
+          + Mustache.compiler().withEscaper(HtmlPage::escaped).compile(template).execute(values);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Map<String, Object> section(TuneSection section) {
+    return Map.of(
+        "title",
+        section.title(),
+        "hasTable",
+        !section.rows().isEmpty(),
+        "columns",
+        section.columns(),
+        "rows",
+        section.rows().stream().map(row -> Map.of("cells", row)).toList(),
+        "paragraphs",
+        section.paragraphs(),
+        "hasCode",
+        !section.code().isEmpty(),
+        "code",
+        String.join("\n", section.code()));
+  }
+
+  /** Alerts are the rows, because fault names wrap and alert names do not. */
+  private static Map<String, Object> matrix(
+      String name, List<FaultResponse> faults, Tuning tuning) {
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (String alert : FaultResponse.alertsOf(faults)) {
+      rows.add(
+          Map.of(
+              "name",
+              alert,
+              "cells",
+              faults.stream()
+                  .map(fault -> fault.cell(alert).map(TunePage::cell).orElse(cell("none", "")))
+                  .toList()));
+    }
+    rows.add(
+        Map.of(
+            "name",
+            "Result, with time to page",
+            "cells",
+            faults.stream().map(fault -> result(fault, tuning)).toList()));
+    return Map.of(
+        "name",
+        name,
+        "faults",
+        faults.stream().map(each -> each.fault().label()).toList(),
+        "rows",
+        rows);
+  }
+
+  private static Map<String, String> result(FaultResponse fault, Tuning tuning) {
+    String level = fault.level().label();
+    return fault.firstPage(tuning).map(TunePage::cell).orElse(cell(level, level.replace('-', ' ')));
+  }
+
+  private static Map<String, String> cell(FaultResponse.Cell cell) {
+    Found found = cell.found();
+    String share =
+        found.times() < found.of() ? " (%d of %d)".formatted(found.times(), found.of()) : "";
+    return cell(
+        cell.level().label(), cell.level().label() + " " + Figures.delay(cell.seconds()) + share);
+  }
+
+  private static Map<String, String> cell(String style, String text) {
+    return Map.of("style", style, "text", text);
+  }
+}
