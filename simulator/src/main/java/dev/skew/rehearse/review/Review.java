@@ -1,5 +1,6 @@
 package dev.skew.rehearse.review;
 
+import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
@@ -116,13 +117,13 @@ public record Review(
         request,
         report,
         score,
-        timeline(request, report, alerts, score),
+        timeline(request, report, alerts, score, alerting.routing().isPresent()),
         watch.faults().stream().map(fault -> Sign.of(fault, alerts, builtIn)).toList(),
         worthOfActs ? Worth.ofAll(runner, request, log, report, score) : List.of());
   }
 
   private static List<Moment> timeline(
-      RunRequest request, Report report, AlertHistory alerts, Score score) {
+      RunRequest request, Report report, AlertHistory alerts, Score score, boolean namesReceivers) {
     List<Moment> all = new ArrayList<>();
     List<TimedCommand> typed = request.commands();
     for (Report.TimelineEntry each : report.timeline()) {
@@ -142,7 +143,7 @@ public record Review(
       if (each.isFiring()) {
         String names =
             String.join(", ", each.alerts().stream().map(Review::name).distinct().toList());
-        all.add(new Moment(alerts.nanosAt(each.atMillis()), Source.PAGE, names));
+        all.add(new Moment(alerts.nanosAt(each.atMillis()), Source.PAGE, namesReceivers ? AlertSummary.of(each) : names));
       }
     }
     for (Score.Judged each : score.claims()) {

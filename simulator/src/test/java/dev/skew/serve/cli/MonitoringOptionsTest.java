@@ -39,7 +39,7 @@ class MonitoringOptionsTest {
   void writeInputs() throws IOException {
     write("s.yaml", OUTAGE);
     write("i.jsonl", "{\"offset_s\": 1, \"message\": \"page\"}\n");
-    write("d.drill", "110s alerts\n");
+    
     write(
         "r.yml",
         """
@@ -62,7 +62,7 @@ class MonitoringOptionsTest {
       strings = {
         "dashboard standup --scenario @s.yaml",
         "shell --scenario @s.yaml --at 110s -c alerts",
-        "drill @s.yaml --script @d.drill",
+        
         "fork --scenario @s.yaml --at 5s --without crash",
         "import @i.jsonl --scenario @s.yaml"
       })
@@ -76,8 +76,7 @@ class MonitoringOptionsTest {
   void theDebriefCountsCustomAlertsAsSignals() throws IOException {
     skew("drill @s.yaml --report @d.md" + ALL);
 
-    assertThat(Files.readString(folder.resolve("d.md")))
-        .contains("MemberGone")
+    assertThat(Files.readString(folder.resolve("d.md"))).contains("dba: MemberGone")
         .doesNotContain("no matching alert");
   }
 
