@@ -23,6 +23,8 @@ final class Readings {
           TruthAudit.HELD_FOR_DOWN,
           "max(store_down_members) or vector(0)");
 
+  private static final String EXPORTED = "exported_";
+
   private final Function<String, PromqlResult> source;
 
   private final UnaryOperator<String> shownQuery;
@@ -66,7 +68,7 @@ final class Readings {
     Map<String, Figure> figures = new TreeMap<>();
     for (Sample sample : samples(source.apply(query))) {
       figures.put(
-          name.apply(sample.labels()),
+          name.apply(asExported(sample.labels())),
           new Figure(sample.value(), unit, limits, shownQuery.apply(query)));
     }
     return figures;
@@ -91,6 +93,17 @@ final class Readings {
       rows.add(new Row(name, figures, ""));
     }
     return rows;
+  }
+
+  /** Restores exporter labels that collided with target labels. */
+  private static Labels asExported(Labels labels) {
+    Labels restored = labels;
+    for (String name : labels.names()) {
+      if (name.startsWith(EXPORTED)) {
+        restored = restored.with(name.substring(EXPORTED.length()), labels.get(name));
+      }
+    }
+    return restored;
   }
 
   private static List<Sample> samples(PromqlResult result) {

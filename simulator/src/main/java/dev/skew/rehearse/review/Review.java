@@ -1,6 +1,5 @@
 package dev.skew.rehearse.review;
 
-import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
@@ -10,6 +9,7 @@ import dev.skew.rehearse.drill.DrillWatch;
 import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Monitoring;
@@ -143,7 +143,11 @@ public record Review(
       if (each.isFiring()) {
         String names =
             String.join(", ", each.alerts().stream().map(Review::name).distinct().toList());
-        all.add(new Moment(alerts.nanosAt(each.atMillis()), Source.PAGE, namesReceivers ? AlertSummary.of(each) : names));
+        all.add(
+            new Moment(
+                alerts.nanosAt(each.atMillis()),
+                Source.PAGE,
+                namesReceivers ? AlertSummary.of(each) : names));
       }
     }
     for (Score.Judged each : score.claims()) {

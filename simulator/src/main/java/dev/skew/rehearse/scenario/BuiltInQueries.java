@@ -25,42 +25,93 @@ public final class BuiltInQueries {
       Pattern.compile(
           "(\\b(?:rate|irate|deriv|last_over_time)\\([^()\\[]+\\[)(\\d{1,4}[smh])](\\)\\[\\w+:\\w+])?");
 
+  private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on|without) \\([\\w, ]+\\)");
+
+  /** Exporter labels that built-in queries group by, with the jobs that export them. */
+  private static final Map<String, List<String>> EXPORTER_LABELS =
+      new TreeMap<>(
+          Map.of(
+              "service",
+              List.of("service", "client"),
+              "destination",
+              List.of("service", "client"),
+              "layer",
+              List.of("service", "client"),
+              "node",
+              List.of("store"),
+              "member",
+              List.of("store")));
+
   /** Final target labels, by default job name. */
   private final Map<String, List<Labels>> targets = new TreeMap<>();
 
-  private long longestIntervalNanos;
+  private final Set<String> honoringJobs = new TreeSet<>();
+
+  private long machineIntervalNanos;
+  private long processIntervalNanos;
 
   public BuiltInQueries(Scenario scenario) {
     for (DiscoveredTarget target : DiscoveredTarget.of(scenario.topology())) {
-      target
-          .resolveIfValid(scenario.monitoring())
-          .ifPresent(
-              resolved -> {
-                targets
-                    .computeIfAbsent(target.job().label(), job -> new ArrayList<>())
-                    .add(resolved.labels());
-                longestIntervalNanos =
-                    Math.max(longestIntervalNanos, resolved.config().intervalNanos());
-              });
+      target.resolveIfValid(scenario.monitoring()).ifPresent(each -> add(target.job(), each));
     }
   }
 
-  /** Renames jobs and widens rate windows to two scrapes, in an expression or a rule file. */
+  private void add(ScrapeJob job, DiscoveredTarget.Resolved target) {
+    targets.computeIfAbsent(job.label(), name -> new ArrayList<>()).add(target.labels());
+    if (target.config().honorLabels()) {
+      honoringJobs.add(job.label());
+    }
+    if (job == ScrapeJob.NODE) {
+      machineIntervalNanos = Math.max(machineIntervalNanos, target.config().intervalNanos());
+    } else {
+      processIntervalNanos = Math.max(processIntervalNanos, target.config().intervalNanos());
+    }
+  }
+
+  /**
+   * Renames jobs and labels and widens rate windows to two scrapes, in an expression or a rule
+   * file.
+   */
   public String adapt(String text) {
     String renamed = renameJobs(text);
-    if (longestIntervalNanos <= ScrapeSettings.DEFAULT.intervalNanos()) {
-      return renamed;
+    for (Map.Entry<String, List<String>> each : EXPORTER_LABELS.entrySet()) {
+      renamed = renameLabel(renamed, each.getKey(), each.getValue());
     }
-    long minMillis = 2 * longestIntervalNanos / SimTime.MILLISECOND;
-    return RATE_WINDOW.matcher(renamed).replaceAll(match -> widened(match, minMillis));
+    return RATE_WINDOW.matcher(renamed).replaceAll(this::widened);
+  }
+
+  /** Follows an exporter label that a target label of the same name has displaced. */
+  private String renameLabel(String text, String label, List<String> jobs) {
+    List<Boolean> displaced =
+        jobs.stream()
+            .flatMap(
+                job ->
+                    targets.getOrDefault(job, List.of()).stream()
+                        .map(target -> target.has(label) && !honoringJobs.contains(job)))
+            .toList();
+    if (!displaced.contains(true)) {
+      return text;
+    }
+    boolean isMixed = displaced.contains(false);
+    String names = isMixed ? "$0, exported_$0" : "exported_$0";
+    String grouped =
+        GROUPING
+            .matcher(text)
+            .replaceAll(match -> match.group().replaceAll("\\b" + label + "\\b", names));
+    return isMixed ? grouped : grouped.replaceAll("(?<=\\{|\\$labels\\.)" + label + "\\b", names);
   }
 
   /**
    * A subquery over the rate is stretched too, so that it keeps its number of independent points.
    */
-  private static String widened(MatchResult match, long minMillis) {
+  private String widened(MatchResult match) {
+    long intervalNanos =
+        match.group(1).contains("(node_") ? machineIntervalNanos : processIntervalNanos;
+    long minMillis = 2 * intervalNanos / SimTime.MILLISECOND;
     long millis = Durations.parse(match.group(2));
-    if (millis == 0 || millis >= minMillis) {
+    if (millis == 0
+        || millis >= minMillis
+        || intervalNanos <= ScrapeSettings.DEFAULT.intervalNanos()) {
       return "$0";
     }
     String subquery =
@@ -74,7 +125,7 @@ public final class BuiltInQueries {
   }
 
   /** Replaces each matcher of a default job name with one that selects the same targets. */
-  public String renameJobs(String text) {
+  private String renameJobs(String text) {
     return JOB.matcher(text)
         .replaceAll(
             match -> Matcher.quoteReplacement(selector(match.group(1)).orElse(match.group())));

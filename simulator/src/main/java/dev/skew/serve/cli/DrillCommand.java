@@ -133,7 +133,11 @@ final class DrillCommand implements Callable<Integer> {
     }
     if (reviewFile != null) {
       write(drill, alerting, reviewFile);
-    } else if (options.customizesAlerting(input)) { console.err().println("note: alerts and notifications are listed in the debrief; add --report FILE"); }
+    } else if (options.customizesAlerting(input)) {
+      console
+          .err()
+          .println("note: alerts and notifications are listed in the debrief; add --report FILE");
+    }
     return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
   }
 

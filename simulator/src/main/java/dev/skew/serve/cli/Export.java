@@ -69,7 +69,9 @@ record Export(Form form, Optional<Path> file) {
     try {
       switch (form) {
         case OPENMETRICS -> writeDump(monitoring.series(), target);
-        case PROMTOOL -> rules.writeTest(monitoring.scrapedRun(name), target);
+        case PROMTOOL ->
+            rules.writeTest(
+                monitoring.scrapedRun(name), target, monitoring.builtInQueries()::adapt);
         case PARQUET -> writeTable(monitoring.series(), target);
       }
     } catch (IOException e) {

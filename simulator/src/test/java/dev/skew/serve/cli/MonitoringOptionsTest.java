@@ -39,7 +39,7 @@ class MonitoringOptionsTest {
   void writeInputs() throws IOException {
     write("s.yaml", OUTAGE);
     write("i.jsonl", "{\"offset_s\": 1, \"message\": \"page\"}\n");
-    
+
     write(
         "r.yml",
         """
@@ -62,7 +62,6 @@ class MonitoringOptionsTest {
       strings = {
         "dashboard standup --scenario @s.yaml",
         "shell --scenario @s.yaml --at 110s -c alerts",
-        
         "fork --scenario @s.yaml --at 5s --without crash",
         "import @i.jsonl --scenario @s.yaml"
       })
@@ -76,7 +75,8 @@ class MonitoringOptionsTest {
   void theDebriefCountsCustomAlertsAsSignals() throws IOException {
     skew("drill @s.yaml --report @d.md" + ALL);
 
-    assertThat(Files.readString(folder.resolve("d.md"))).contains("dba: MemberGone")
+    assertThat(Files.readString(folder.resolve("d.md")))
+        .contains("dba: MemberGone")
         .doesNotContain("no matching alert");
   }
 
@@ -195,6 +195,29 @@ class MonitoringOptionsTest {
     assertThat(failing.episodes()).hasSize(3);
     assertThat(new Simulation().run(blind, new Monitoring(blind, plain.builtInRules())).traceHash())
         .isEqualTo(hash);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{jobs: {etcd: a, node: b}, labels: {service: s, node: '${node}', layer: l, member: m, destination: d}}",
+        "jobs: {client: {labels: {service: s}}}"
+      })
+  void namesAloneDoNotChangeTheDashboards(String profile) throws IOException {
+    write("p.yml", profile);
+    write(
+        "s.yaml",
+        """
+        name: shop
+        duration: 50s
+        topology: { nodes: [{ role: etcd, count: 1 }, { role: store, count: 3 }] }
+        workloads: [{ name: carts, target: store, open: { rate: 2/s } }]
+        """);
+    String command = "dashboard all --scenario @s.yaml";
+
+    assertThat(skew(command + " --profile @p.yml").out())
+        .contains("carts -> store")
+        .isEqualTo(skew(command).out());
   }
 
   private void write(String name, String text) throws IOException {
