@@ -98,7 +98,16 @@ public final class BuiltInQueries {
         GROUPING
             .matcher(text)
             .replaceAll(match -> match.group().replaceAll("\\b" + label + "\\b", names));
-    return isMixed ? grouped : grouped.replaceAll("(?<=\\{|\\$labels\\.)" + label + "\\b", names);
+    // A quoted name is an argument of label_replace, which built-in queries apply to services only.
+    boolean inServices =
+        !honoringJobs.contains("service")
+            && targets.getOrDefault("service", List.of()).stream()
+                .anyMatch(each -> each.has(label));
+    String quoted =
+        inServices
+            ? grouped.replaceAll("(?<=,\\s{1,20}\")" + label + "\"", "exported_$0")
+            : grouped;
+    return isMixed ? quoted : quoted.replaceAll("(?<=\\{|\\$labels\\.)" + label + "\\b", names);
   }
 
   /**

@@ -53,7 +53,7 @@ class MonitoringOptionsTest {
         "am.yml",
         """
         route: { receiver: dba, group_wait: 1s }
-        receivers: [{ name: dba, webhook_configs: [{ url: 'http://127.0.0.1/secret' }] }]
+        receivers: [{ name: dba, webhook_configs: [{ url: 'http://127.0.0.1/token-4711' }] }]
         """);
   }
 
@@ -89,7 +89,7 @@ class MonitoringOptionsTest {
     assertThat(skew("replay @rec --format json").out()).contains("\"verdict\":\"passed\"");
     assertThat(skew("query ALERTS --recording @rec").out())
         .contains("MemberGone", "pod=\"etcd-1\"");
-    assertThat(Files.readString(folder.resolve("rec"))).doesNotContain("secret");
+    assertThat(Files.readString(folder.resolve("rec"))).doesNotContain("token-4711");
   }
 
   @Test
@@ -205,18 +205,11 @@ class MonitoringOptionsTest {
       })
   void namesAloneDoNotChangeTheDashboards(String profile) throws IOException {
     write("p.yml", profile);
-    write(
-        "s.yaml",
-        """
-        name: shop
-        duration: 50s
-        topology: { nodes: [{ role: etcd, count: 1 }, { role: store, count: 3 }] }
-        workloads: [{ name: carts, target: store, open: { rate: 2/s } }]
-        """);
-    String command = "dashboard all --scenario @s.yaml";
+
+    String command = "dashboard all --scenario ../scenarios/retry-storm-budgets.yaml --at 45s";
 
     assertThat(skew(command + " --profile @p.yml").out())
-        .contains("carts -> store")
+        .contains("shop -> api-gw")
         .isEqualTo(skew(command).out());
   }
 
