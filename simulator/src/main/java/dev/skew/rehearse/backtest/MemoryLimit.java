@@ -25,6 +25,6 @@ public record MemoryLimit(long limitBytes, long usedBytes) {
 
   /** A decoded sample takes 16 bytes, in arrays that grow by doubling and may be copied once. */
   long querySamples() {
-    return Math.max(1_000_000, limitBytes / 64);
+    return Math.max(100_000, limitBytes / 64);
   }
 }

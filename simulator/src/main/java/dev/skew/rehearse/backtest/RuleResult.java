@@ -30,11 +30,11 @@ public record RuleResult(
   }
 
   public Status status() {
-    if (!firings.isEmpty()) {
-      return Status.FIRED;
-    }
     if (tested.isEmpty()) {
       return Status.NOT_TESTED;
+    }
+    if (!firings.isEmpty()) {
+      return Status.FIRED;
     }
     return reasons.isEmpty() ? Status.DID_NOT_FIRE : Status.PARTLY_TESTED;
   }

@@ -144,7 +144,7 @@ class BacktestTest {
       broken > 5                   | NOT_TESTED    | evaluation of broken failed
       x > 5 or nope > 5            | PARTLY_TESTED | no data for nope
       x > 5 unless nope            | PARTLY_TESTED | no data for nope
-      absent(nope)                 | FIRED         | no data for nope
+      absent(nope)                 | NOT_TESTED    | no data for nope
       """)
   void onlyARuleThatCouldHaveFiredIsReportedAsQuiet(
       String expression, RuleResult.Status status, String reason) throws Exception {

@@ -137,6 +137,22 @@ class BacktestCommandTest {
   }
 
   @Test
+  void aPartialResponseIsNotEvidenceOfSilence() throws IOException {
+    String values = IntStream.rangeClosed(-60, 60).mapToObj(minute -> "[" + (1_700_000_000 + 60 * minute) + ",\"1\"]").collect(Collectors.joining(","));
+    String body = """
+        {"status": "success", "warnings": ["store unavailable"], "data": {"resultType": "matrix",
+         "result": [{"metric": {"__name__": "depth"}, "values": [%s]}]}}
+        """.formatted(values);
+    try (ScriptedServer server = new ScriptedServer(ScriptedServer.reply(200, body))) {
+      Terminal.Answer answer = new Terminal(Wiring.runner()).watched().type("backtest", rules, "--prometheus=http://" + server.address(), "--from=1700000000", "--to=1700003600");
+
+      assertThat(answer.exitCode()).isEqualTo(1);
+      assertThat(answer.out()).contains("Possibly incomplete data", "4 not tested");
+      assertThat(answer.err()).contains("loading selector 1 of", "store unavailable");
+    }
+  }
+
+  @Test
   void readingAFileStopsAtTheMemoryLimit() {
     assertThatThrownBy(() -> new OpenMetricsFile(Path.of(dump)).read(new MemoryLimit(100, 0)))
         .hasMessageContaining("memory limit");
