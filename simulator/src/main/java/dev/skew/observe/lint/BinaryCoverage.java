@@ -1,5 +1,6 @@
 package dev.skew.observe.lint;
 
+import java.util.LinkedHashSet;
 import dev.skew.observe.lint.PossibleSeries.State;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -128,11 +129,11 @@ final class BinaryCoverage {
     Map<Labels, Set<Labels>> included = new HashMap<>(); // never iterated
     for (Labels series : one) {
       included
-          .computeIfAbsent(signature(matching, series), key -> new TreeSet<>())
+          .computeIfAbsent(signature(matching, series), key -> new LinkedHashSet<>())
           .add(series.keeping(matching.included()));
     }
     boolean isOneToOne = !binary.operator().isSet() && matching.many() == Matching.Many.NONE;
-    Set<Labels> paired = new TreeSet<>();
+    Set<Labels> paired = new LinkedHashSet<>();
     for (Labels series : many) {
       Labels signature = signature(matching, series);
       for (Labels copied : included.getOrDefault(signature, Set.of())) {

@@ -20,7 +20,9 @@ interface Places {
   static Places of(Rule rule) {
     return (field, offset, reason) -> {
       YamlValue source = rule.source().get(field);
-      return source == null ? null : source.problem(offset, reason);
+      // The expression of a Grafana rule is a translation, whose offsets are not in the file.
+boolean isTranslated = rule.source().containsKey("data");
+return source == null ? null : source.problem(isTranslated ? 0 : offset, reason);
     };
   }
 

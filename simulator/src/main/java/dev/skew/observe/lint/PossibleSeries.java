@@ -1,5 +1,6 @@
 package dev.skew.observe.lint;
 
+import java.util.LinkedHashSet;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ record PossibleSeries(State state, @Nullable Set<Labels> labels, List<Gap> gaps)
   }
 
   PossibleSeries map(UnaryOperator<Labels> change) {
-    return labels == null ? this : withLabels(new TreeSet<>(labels.stream().map(change).toList()));
+    return labels == null ? this : withLabels(new LinkedHashSet<>(labels.stream().map(change).toList()));
   }
 
   PossibleSeries through(String rule) {
@@ -78,7 +79,7 @@ record PossibleSeries(State state, @Nullable Set<Labels> labels, List<Gap> gaps)
   PossibleSeries union(PossibleSeries other) {
     Set<Labels> both = null;
     if (labels != null && other.labels != null) {
-      both = new TreeSet<>(labels);
+      both = new LinkedHashSet<>(labels);
       both.addAll(other.labels);
     }
     State either =

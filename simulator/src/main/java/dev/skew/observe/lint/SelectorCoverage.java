@@ -1,5 +1,8 @@
 package dev.skew.observe.lint;
 
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
@@ -46,12 +49,14 @@ public final class SelectorCoverage {
   private final Map<String, Set<Labels>> seriesByMetric = new TreeMap<>();
   private final Map<String, List<Rule>> writersByMetric = new TreeMap<>();
   private final Map<Expr, PossibleSeries> results = new HashMap<>(); // never iterated
-  private int depth;
+  private final List<String> metrics;
+private final Deque<Expr> inProgress = new ArrayDeque<>();
+private int depth;
 
   /** Analyzes against series with these labels, each including its metric name. */
   public SelectorCoverage(List<RuleGroup> groups, Collection<Labels> series) {
     for (Labels each : series) {
-      seriesByMetric.computeIfAbsent(each.metric(), name -> new TreeSet<>()).add(each);
+      seriesByMetric.computeIfAbsent(each.metric(), name -> new LinkedHashSet<>()).add(each);
     }
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
@@ -60,6 +65,7 @@ public final class SelectorCoverage {
         }
       }
     }
+metrics = Stream.concat(seriesByMetric.keySet().stream(), writersByMetric.keySet().stream()).toList();
   }
 
   /** Analyzes against all series that an in-memory source has in a time range. */
@@ -74,14 +80,21 @@ public final class SelectorCoverage {
   }
 
   public RuleCoverage of(Expr expression) {
-    PossibleSeries result = analyze(expression);
+    PossibleSeries result = resultOf(expression);
     return new RuleCoverage(
         result.state().isTestable(), result.state().isSpurious(), result.gaps());
   }
 
-  /** The label sets that a rule's expression can return; empty if they are not known. */
+  /** Tells which metrics the rules may select. */
+public static Predicate<String> metricsReadBy(List<RuleGroup> groups) {
+Set<String> names = groups.stream().flatMap(group -> group.rules().stream()).flatMap(rule -> Trees.all(rule.expression()))
+.filter(VectorSelector.class::isInstance).map(each -> ((VectorSelector) each).metric()).collect(Collectors.toSet());
+return metric -> names.contains(metric) || names.contains("");
+}
+
+/** The label sets that a rule's expression can return; empty if they are not known. */
   Optional<Set<Labels>> labels(Rule rule) {
-    return Optional.ofNullable(analyze(rule.expression()).labels()).filter(all -> !all.isEmpty());
+    return Optional.ofNullable(resultOf(rule.expression()).labels()).filter(all -> !all.isEmpty());
   }
 
   /** The rules whose output an expression reads, directly or indirectly, nearest first. */
@@ -131,7 +144,7 @@ public final class SelectorCoverage {
   }
 
   private PossibleSeries select(VectorSelector selector) {
-    Set<Labels> family = new TreeSet<>(named(seriesByMetric, selector));
+    Set<Labels> family = new LinkedHashSet<>(named(seriesByMetric, selector));
     PossibleSeries result =
         matching(new PossibleSeries(State.MEASURED, family, List.of()), selector);
     PossibleSeries written = PossibleSeries.empty(List.of());
@@ -148,12 +161,11 @@ public final class SelectorCoverage {
     if (result.state() != State.EMPTY || !result.gaps().isEmpty()) {
       return result;
     }
-    Set<String> known = new TreeSet<>(seriesByMetric.keySet());
-    known.addAll(writersByMetric.keySet());
+    
     return PossibleSeries.empty(
         List.of(
             family.isEmpty()
-                ? SelectorDiagnosis.unknownMetric(selector, known)
+                ? SelectorDiagnosis.unknownMetric(selector, metrics)
                 : SelectorDiagnosis.labelMismatch(selector, family)));
   }
 
@@ -162,19 +174,27 @@ public final class SelectorCoverage {
     if (labels == null || input.state() == State.EMPTY) {
       return input;
     }
-    Set<Labels> kept = new TreeSet<>(labels);
-    selector.matchers().forEach(matcher -> kept.removeIf(each -> !matcher.matches(each)));
-    return kept.isEmpty() ? PossibleSeries.empty(List.of()) : input.withLabels(kept);
+    Collection<Labels> kept = labels;
+for (LabelMatcher matcher : selector.matchers()) { kept = SelectorDiagnosis.filter(kept, matcher); }
+    return kept.isEmpty() ? PossibleSeries.empty(List.of()) : input.withLabels(new LinkedHashSet<>(kept));
   }
 
-  private PossibleSeries output(Rule rule) {
-    PossibleSeries result = results.get(rule.expression());
-    if (result == null) {
-      // A rule that reads its own output gains no series from it.
-      results.put(rule.expression(), PossibleSeries.empty(List.of()));
-      result = analyze(rule.expression());
-      results.put(rule.expression(), result);
-    }
+  private PossibleSeries resultOf(Expr expression) {
+PossibleSeries result = results.get(expression);
+if (result != null) { return result; }
+if (inProgress.contains(expression)) {
+// A rule gains no series from its own output. A longer cycle is left undecided.
+return expression.equals(inProgress.peek()) ? PossibleSeries.empty(List.of()) : UNKNOWN;
+}
+inProgress.push(expression);
+result = analyze(expression);
+inProgress.pop();
+results.put(expression, result);
+return result;
+}
+
+private PossibleSeries output(Rule rule) {
+PossibleSeries result = resultOf(rule.expression());
     if (rule instanceof Rule.Alerting) {
       return result.through(rule.name()).withLabels(null);
     }
@@ -190,9 +210,11 @@ public final class SelectorCoverage {
   }
 
   private static Labels staticLabels(Rule rule) {
-    return rule instanceof Rule.Recording recording
-        ? recording.labels().with(Labels.NAME, rule.name())
-        : Labels.of(AlertTransition.ALERT_NAME, rule.name());
+    if (rule instanceof Rule.Recording recording) { return recording.labels().with(Labels.NAME, rule.name()); }
+Map<String, String> labels = new TreeMap<>();
+((Rule.Alerting) rule).labels().forEach((name, text) -> labels.put(name, text.isConstant() ? text.text() : ""));
+labels.put(AlertTransition.ALERT_NAME, rule.name());
+return Labels.of(labels);
   }
 
   private static boolean mayWrite(Rule writer, VectorSelector selector) {

@@ -1,5 +1,7 @@
 package dev.skew.observe.lint;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -18,14 +20,14 @@ import java.util.stream.Stream;
 /** Explains why a selector matches no series. */
 final class SelectorDiagnosis {
 
-  private static final int MAX_VALUES_SHOWN = 5;
+  private static final int MAX_VALUES_SHOWN = 6;
 
   private SelectorDiagnosis() {}
 
   static Gap unknownMetric(VectorSelector selector, Collection<String> known) {
     String name = selector.metric();
     // Distinct metrics have similar names, so only a very close one is suggested.
-    Optional<String> typo = Nearest.of(name, known).filter(other -> isTypo(name, other));
+    Optional<String> typo = Nearest.of(name, known.stream().filter(other -> isTypo(name, other)).toList());
     String detail =
         (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
             + typo.map(other -> "; did you mean " + other + "?").orElse("");
@@ -33,11 +35,11 @@ final class SelectorDiagnosis {
   }
 
   private static boolean isTypo(String name, String other) {
-    int prefix = Arrays.mismatch(name.toCharArray(), other.toCharArray());
+    if (Math.abs(name.length() - other.length()) > 2) { return other.equals(name + "_total"); }
+int prefix = Arrays.mismatch(name.toCharArray(), other.toCharArray());
     int suffix = Arrays.mismatch(reversed(name), reversed(other));
     return prefix >= 0
-        && (other.equals(name + "_total")
-            || prefix + suffix + 2 >= Math.max(name.length(), other.length()));
+        && prefix + suffix + 2 >= Math.max(name.length(), other.length());
   }
 
   private static char[] reversed(String text) {
@@ -49,7 +51,7 @@ final class SelectorDiagnosis {
     Collection<Labels> remaining = family;
     List<Gap.Mismatch> mismatches = new ArrayList<>();
     for (LabelMatcher matcher : selector.matchers()) {
-      List<Labels> matching = remaining.stream().filter(matcher::matches).toList();
+      List<Labels> matching = filter(remaining, matcher);
       if (matching.isEmpty()) {
         mismatches.add(new Gap.Mismatch(matcher, values(matcher, remaining)));
       } else {
@@ -61,7 +63,13 @@ final class SelectorDiagnosis {
     return new Gap(Gap.Cause.LABEL_MISMATCH, selector, List.of(), mismatches, detail);
   }
 
-  private static List<String> values(LabelMatcher matcher, Collection<Labels> series) {
+  /** The series that satisfy a matcher, which is evaluated once per distinct value. */
+static List<Labels> filter(Collection<Labels> series, LabelMatcher matcher) {
+Map<String, Boolean> matches = new HashMap<>(); // never iterated
+return series.stream().filter(each -> matches.computeIfAbsent(each.get(matcher.name()), matcher::matches)).toList();
+}
+
+private static List<String> values(LabelMatcher matcher, Collection<Labels> series) {
     Set<String> values = new TreeSet<>();
     series.forEach(each -> values.add(each.get(matcher.name())));
     values.remove("");

@@ -28,7 +28,7 @@ public final class AlertAudit {
   private final RuleErrors errors;
   private final long nowNanos;
   private final SelectorCoverage coverage;
-  private final Map<Rule, RuleCoverage> coverageByRule = new HashMap<>(); // never iterated
+  
   private final Map<Rule, String> unevaluated = new HashMap<>(); // never iterated
   private final List<AlertDelivery> deliveries;
 
@@ -61,9 +61,7 @@ public final class AlertAudit {
                 monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
   }
 
-  private RuleCoverage coverageOf(Rule rule) {
-    return coverageByRule.computeIfAbsent(rule, coverage::of);
-  }
+  
 
   /** Why the silence of a rule proves nothing; empty if the rule was tested. */
   public Optional<String> untested(Rule rule) {
@@ -77,11 +75,16 @@ public final class AlertAudit {
   }
 
   Optional<String> missingData(Rule rule) {
-    return explain(coverageOf(rule));
+    return explain(coverage.of(rule));
   }
 
-  boolean firesWithoutData(Rule rule) {
-    return coverageOf(rule).firesWithoutData();
+  /** The selectors of a testable rule that match nothing, except unused sources of a recording rule. */
+List<String> unmatched(Rule rule) {
+return coverage.of(rule).gaps().stream().filter(gap -> gap.via().isEmpty() || gap.cause() != Gap.Cause.UNKNOWN_METRIC).map(Gap::message).toList();
+}
+
+boolean firesWithoutData(Rule rule) {
+    return coverage.of(rule).firesWithoutData();
   }
 
   private Optional<String> explain(RuleCoverage result) {
@@ -166,7 +169,7 @@ public final class AlertAudit {
         .toList();
   }
 
-  /** Why no rule that may page was tested; empty if one was, or if there is none. */
+  /** Why no rule that may page was tested; empty if one was. */
   public Optional<String> pagingUntested() {
     if (!pages().isEmpty()) {
       return Optional.empty();
@@ -180,7 +183,8 @@ public final class AlertAudit {
       reasons.add(rule.name() + ": " + reason.get());
     }
     config.skipped().forEach(rule -> reasons.add(rule.toString()));
-    return summarize(reasons).map(all -> "no paging alert can be exercised: " + all);
+    if (reasons.isEmpty() && config.ignored().isEmpty()) { return Optional.of("no alert has a paging severity"); }
+return summarize(reasons).map(all -> "no paging alert can be exercised: " + all);
   }
 
   /** Why routing delivers none of the tested rules that may page; empty if it may deliver one. */
@@ -191,7 +195,7 @@ public final class AlertAudit {
     DeliveryCheck check = new DeliveryCheck(config.routing().get(), coverage);
     List<String> reasons = new ArrayList<>();
     for (Rule.Alerting rule : pagingRules()) {
-      if (coverageOf(rule).isTestable()) {
+      if (coverage.of(rule).isTestable()) {
         Optional<String> reason =
             check.during(rule, monitoring.millisAt(0), monitoring.millisAt(nowNanos));
         if (reason.isEmpty()) {

@@ -44,7 +44,7 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
             matcher.name().equals("le") && mismatch.values().contains(matcher.value() + ".0");
         VectorSelector selector = (VectorSelector) gap.expression();
         for (ScrapeJob job : jobsOf(selector)) {
-          if (isTargetLabel(matcher.name(), selector, job)) {
+          if (!matcher.name().equals("le") && canClose(gap, selector, job)) {
             example(matcher)
                 .ifPresent(
                     value ->
@@ -58,7 +58,11 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
     return new ProfileDraft(changed, needsPrometheus2);
   }
 
-  private static boolean isTargetLabel(String name, VectorSelector selector, ScrapeJob job) {
+  private static boolean canClose(Gap gap, VectorSelector selector, ScrapeJob job) {
+return gap.mismatches().stream().map(each -> each.matcher().name()).allMatch(name -> name.equals("le") || isTargetLabel(name, selector, job));
+}
+
+private static boolean isTargetLabel(String name, VectorSelector selector, ScrapeJob job) {
     return TARGET_LABEL.matcher(name).matches()
         && series(selector, job).noneMatch(each -> each.has(name));
   }

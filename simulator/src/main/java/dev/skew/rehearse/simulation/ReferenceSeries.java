@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import java.util.function.Predicate;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeTarget;
@@ -45,6 +46,11 @@ public final class ReferenceSeries {
 
   /** The same, by default job name. */
   public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
+return byJob(profile, metric -> true);
+}
+
+/** Only the series whose metric, before relabeling, is wanted. */
+static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> isWanted) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
     Map<String, List<Labels>> stored = new TreeMap<>();
     for (DiscoveredTarget target : DiscoveredTarget.of(SCENARIO.topology())) {
@@ -58,8 +64,7 @@ public final class ReferenceSeries {
                   if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
                     series.add(
                         resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
-                  } else {
-                    scraped.add(
+                  } else if (isWanted.test(each.metric())) { scraped.add(
                         profile.mode() == Mode.V3
                             ? each
                             : each.with("le", each.get("le").replaceFirst("\\.0$", "")));

@@ -110,7 +110,7 @@ final class CheckCommand implements Callable<Integer> {
             .ifPresent(
                 read ->
                     set.printDelivery(
-                        console.out(), each.file(), read, System.currentTimeMillis()));
+                        console.out(), each.file(), read, System.currentTimeMillis(), verbose));
       }
     }
     int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();

@@ -87,7 +87,7 @@ final class CheckInputs {
   private static Input read(Path file) {
     try {
       String text =
-          InputFiles.text(InputFiles.locate(file, BuiltIns.Kind.values()), "an input file");
+          InputFiles.anyText(file);
       return new Input(file, text, FileKind.of(text), List.of());
     } catch (BadInputException e) {
       return failed(file, e.problems());

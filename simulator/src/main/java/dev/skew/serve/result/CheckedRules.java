@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import java.util.EnumMap;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -28,7 +29,7 @@ import java.util.Optional;
  */
 public final class CheckedRules {
 
-  private static final int MAX_UNKNOWN_SHOWN = 10;
+  private static final int MAX_SHOWN = 15;
 
   private final RuleFile all;
   private final long testable;
@@ -36,7 +37,21 @@ public final class CheckedRules {
   private final SelectorCoverage coverage;
   private final Optional<ProfileProposal> proposal;
 
-  public CheckedRules(List<RuleFile> files, MonitoringProfile profile) {
+  /** The groups of the text report, in order. */
+private enum Status {
+TESTABLE("testable"), PARTLY("partly"), LABEL_MISMATCH("not tested"), UNKNOWN_METRIC("not tested");
+
+private final String word;
+
+Status(String word) { this.word = word; }
+
+static Status of(RuleCoverage coverage) {
+if (coverage.isTestable()) { return coverage.gaps().isEmpty() ? TESTABLE : PARTLY; }
+return coverage.gaps().stream().anyMatch(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC) ? UNKNOWN_METRIC : LABEL_MISMATCH;
+}
+}
+
+public CheckedRules(List<RuleFile> files, MonitoringProfile profile) {
     this.all = RuleFile.merge("", files);
     this.alerts = alertsOf(all);
     this.coverage =
@@ -44,7 +59,7 @@ public final class CheckedRules {
             all.groups(), alerts.isEmpty() ? List.of() : ReferenceSeries.of(profile));
     this.testable = alerts.stream().map(coverage::of).filter(RuleCoverage::isTestable).count();
     this.proposal =
-        testable == alerts.size() ? Optional.empty() : ProfileProposal.find(all.groups(), profile);
+        testable == alerts.size() ? Optional.empty() : ProfileProposal.find(all.groups(), coverage);
   }
 
   private static List<Rule.Alerting> alertsOf(RuleFile file) {
@@ -73,32 +88,26 @@ public final class CheckedRules {
         all.skipped().isEmpty()
             ? ""
             : "; " + Words.count(all.skipped().size(), "rule") + " skipped");
-    List<String> unknown = new ArrayList<>();
-    for (Rule.Alerting alert : alerts) {
-      RuleCoverage result = coverage.of(alert);
-      String status = result.isTestable() ? "partly" : "not tested";
-      String line = "  %-10s  %s: %s".formatted(status, title(alert), result.reason(all.skipped()));
-      if (result.gaps().isEmpty()) {
-        if (verbose || testable < alerts.size()) {
-          out.printf("  %-10s  %s%n", "testable", title(alert));
-        }
-      } else if (!result.isTestable()
-          && result.gaps().stream().anyMatch(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)) {
-        unknown.add(line);
-      } else {
-        out.println(line);
-      }
-    }
-    int shown = verbose ? unknown.size() : Math.min(unknown.size(), MAX_UNKNOWN_SHOWN);
-    unknown.subList(0, shown).forEach(out::println);
-    if (shown < unknown.size()) {
-      out.printf(
-          "  ... and %d more that read unknown metrics; see --verbose%n", unknown.size() - shown);
-    }
-    proposal.ifPresent(better -> print(out, better));
+    Map<Status, List<String>> lines = new EnumMap<>(Status.class);
+for (Rule.Alerting alert : alerts) {
+RuleCoverage result = coverage.of(alert);
+Status status = Status.of(result);
+String reason = result.gaps().isEmpty() ? "" : ": " + result.reason(all.skipped());
+if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
+lines.computeIfAbsent(status, key -> new ArrayList<>()).add("  %-10s  %s%s".formatted(status.word, title(alert), reason));
+}
+}
+lines.values().forEach(group -> printLimited(out, group, verbose));
+proposal.ifPresent(better -> print(out, better));
   }
 
-  private void print(PrintStream out, ProfileProposal better) {
+  private static void printLimited(PrintStream out, List<String> lines, boolean verbose) {
+int shown = verbose ? lines.size() : Math.min(lines.size(), MAX_SHOWN);
+lines.subList(0, shown).forEach(out::println);
+if (shown < lines.size()) { out.printf("  ... and %d more; see --verbose%n", lines.size() - shown); }
+}
+
+private void print(PrintStream out, ProfileProposal better) {
     String gain = better.testable() + " of " + alerts.size() + " can be exercised";
     if (better.builtIn().isPresent()) {
       out.printf("%nWith --profile %s, %s.%n", better.builtIn().get(), gain);
@@ -109,7 +118,7 @@ public final class CheckedRules {
   }
 
   /** Prints the alerts that would reach no one in the year from now. */
-  public void printDelivery(PrintStream out, Path file, Routing routing, long nowMillis) {
+  public void printDelivery(PrintStream out, Path file, Routing routing, long nowMillis, boolean verbose) {
     if (alerts.isEmpty()) {
       return;
     }
@@ -126,7 +135,7 @@ public final class CheckedRules {
     out.printf(
         "%n%s: %d of %s would reach no one.%n",
         file, lost.size(), Words.count(alerts.size(), "alert"));
-    lost.forEach(out::println);
+    printLimited(out, lost, verbose);
     limits.forEach(
         (limit, count) -> out.printf("  note: %s (%s)%n", limit, Words.count(count, "alert")));
   }

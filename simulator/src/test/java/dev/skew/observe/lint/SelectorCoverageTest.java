@@ -29,6 +29,8 @@ class SelectorCoverageTest {
             - { record: slo, expr: sum(up), labels: { id: a } }
             - { record: slo, expr: sum(missing), labels: { id: b } }
             - { record: latch, expr: latch or up }
+            - { record: ping, expr: pong or up }
+            - { record: pong, expr: ping }
             - { record: loop, expr: loop + 1 }
             - { alert: Down, expr: up == 0 }
             - { alert: Blind, expr: missing == 0 }
@@ -46,7 +48,7 @@ class SelectorCoverageTest {
         "sum(up) + (sum(missing) or vector(0)) > 1",
         "job:down:count{job='etcd'} > 0",
         "slo{id='a'}",
-        "latch",
+        "latch", "ping and pong",
         "ALERTS{alertname='Down', alertstate='firing'}",
         "{__name__=~'u.'}",
         "up{pod=''}",

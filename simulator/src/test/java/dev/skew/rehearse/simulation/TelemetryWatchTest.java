@@ -47,7 +47,7 @@ class TelemetryWatchTest {
 
   @Test
   void anAlertThatNobodyMayHearOfIsExpectedNotToFire() {
-    assertThat(resultOf("{ alert: ForkDetected, comparator: equal, value: 0 }").met()).isTrue();
+    assertThat(resultOf("{ alert: ClockSkewHigh, comparator: equal, value: 0 }").met()).isTrue();
     assertThat(resultOf("{ alert: MemberWithoutLeader, comparator: equal, value: 0 }").met())
         .isFalse();
   }

@@ -102,7 +102,14 @@ class AlertGateTest {
     assertFails(run(SILENT, rules), "NOT TESTED", "rule r failed to evaluate");
   }
 
-  @Test
+  @Test void unmatchedOperandOfOrIsNotedAndPasses() throws IOException {
+Answer answer = run(SILENT, "{ alert: A, expr: sum(up) > 99 or missing > 0 }");
+
+assertThat(answer.exitCode()).isZero();
+assertThat(answer.out()).contains("was 0; partly tested: missing matches no series");
+}
+
+@Test
   void skippedRuleIsNotTested() throws IOException {
     String rules =
         write(
