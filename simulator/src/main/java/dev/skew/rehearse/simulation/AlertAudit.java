@@ -4,6 +4,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.lint.DeliveryCheck;
+import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.Routing;
