@@ -1,9 +1,9 @@
 package dev.skew.rehearse.tune;
 
-import java.util.Comparator;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -18,10 +18,12 @@ public record Alarm(long fromMillis, long untilMillis, long activeMillis) {
   /** Joins alarms that overlap or touch. */
   static List<Alarm> merged(List<Alarm> alarms) {
     List<Alarm> merged = new ArrayList<>();
-    for (Alarm each : alarms.stream().sorted(Comparator.comparingLong(Alarm::fromMillis)).toList()) {
+    for (Alarm each :
+        alarms.stream().sorted(Comparator.comparingLong(Alarm::fromMillis)).toList()) {
       int last = merged.size() - 1;
       if (last >= 0 && merged.get(last).untilMillis >= each.fromMillis) {
-        merged.set(last, merged.get(last).until(Math.max(merged.get(last).untilMillis, each.untilMillis)));
+        merged.set(
+            last, merged.get(last).until(Math.max(merged.get(last).untilMillis, each.untilMillis)));
       } else {
         merged.add(each);
       }

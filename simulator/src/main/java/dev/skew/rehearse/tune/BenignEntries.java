@@ -1,25 +1,27 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.time.Duration;
 import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.NodeFault;
-import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.TimelineEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Benign timeline entries that form one routine event, such as the steps of a maintenance.
  *
  * @param start when its first entry can start
  * @param duration from then until its last entry has ended
  */
-record BenignEntries(String label, double perWeek, List<TimelineEntry> timeline, Duration start, Duration duration) {
+record BenignEntries(
+    String label, double perWeek, List<TimelineEntry> timeline, Duration start, Duration duration) {
 
   /**
    * Entries run together if they have the same rate and fault class. Operator actions join the
@@ -32,7 +34,8 @@ record BenignEntries(String label, double perWeek, List<TimelineEntry> timeline,
         groups.stream()
             .filter(group -> group.stream().allMatch(each -> belongTogether(each, entry)))
             .reduce((earlier, later) -> later)
-            .ifPresentOrElse(group -> group.add(entry), () -> groups.add(new ArrayList<>(List.of(entry))));
+            .ifPresentOrElse(
+                group -> group.add(entry), () -> groups.add(new ArrayList<>(List.of(entry))));
       }
     }
     return groups.stream().map(group -> of(scenario, group)).toList();
@@ -41,20 +44,24 @@ record BenignEntries(String label, double perWeek, List<TimelineEntry> timeline,
   private static BenignEntries of(Scenario scenario, List<TimelineEntry> group) {
     Duration start = Collections.min(group.stream().map(each -> each.window().from()).toList());
     List<TimelineEntry> timeline = new ArrayList<>(group);
-    if (group.stream().flatMap(BenignEntries::commands).anyMatch(each -> !each.isInstantaneous() && each.duration().isEmpty())) {
+    if (group.stream()
+        .flatMap(BenignEntries::commands)
+        .anyMatch(each -> !each.isInstantaneous() && each.duration().isEmpty())) {
       scenario.timeline().stream()
           .filter(each -> !each.benign() && Experiment.classOf(each).isEmpty())
           .forEach(timeline::add); // one of these may end it
     }
     Duration end = Collections.max(timeline.stream().map(each -> end(each, scenario)).toList());
-    String label = group.stream().map(each -> label(each, scenario)).collect(Collectors.joining("+"));
+    String label =
+        group.stream().map(each -> label(each, scenario)).collect(Collectors.joining("+"));
     return new BenignEntries(label, group.get(0).perWeek(), timeline, start, end.minus(start));
   }
 
   private static boolean belongTogether(TimelineEntry one, TimelineEntry other) {
     Optional<FaultClass> first = Experiment.classOf(one);
     Optional<FaultClass> second = Experiment.classOf(other);
-    return one.perWeek() == other.perWeek() && (first.isEmpty() || second.isEmpty() || first.equals(second));
+    return one.perWeek() == other.perWeek()
+        && (first.isEmpty() || second.isEmpty() || first.equals(second));
   }
 
   /** The entry's ID, unless it has none or a built-in source of noise has that name. */
@@ -64,7 +71,8 @@ record BenignEntries(String label, double perWeek, List<TimelineEntry> timeline,
       return "timeline-" + (scenario.timeline().indexOf(entry) + 1);
     }
     boolean isTaken =
-        List.of(Noise.IDLE, Noise.HISTORY).contains(id) || Stream.of(RoutineEvent.values()).anyMatch(each -> each.label().equals(id));
+        List.of(Noise.IDLE, Noise.HISTORY).contains(id)
+            || Stream.of(RoutineEvent.values()).anyMatch(each -> each.label().equals(id));
     return isTaken ? "timeline-" + id : id;
   }
 
@@ -77,12 +85,17 @@ record BenignEntries(String label, double perWeek, List<TimelineEntry> timeline,
     TimelineEntry.Repeat repeat = entry.repeat();
     Duration last = repeat == null ? entry.window().to() : repeat.until();
     Duration lasting =
-        Collections.max(entry.script().steps().stream().map(step -> step.after().plus(lasting(step.command(), scenario))).toList());
+        Collections.max(
+            entry.script().steps().stream()
+                .map(step -> step.after().plus(lasting(step.command(), scenario)))
+                .toList());
     return Collections.min(List.of(last.plus(lasting), scenario.duration()));
   }
 
   /** The length of a deploy or an operator action is not known in advance. */
   private static Duration lasting(FaultCommand command, Scenario scenario) {
-    return command.fault() instanceof NodeFault.Restart restart ? restart.down() : command.duration().orElse(scenario.duration());
+    return command.fault() instanceof NodeFault.Restart restart
+        ? restart.down()
+        : command.duration().orElse(scenario.duration());
   }
 }

@@ -1,14 +1,16 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import java.util.function.Predicate;
 import dev.skew.rehearse.tune.Candidates.Setting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/** How close fault-free runs and history came to firing a rule, and which settings that supports. */
+/**
+ * How close fault-free runs and history came to firing a rule, and which settings that supports.
+ */
 final class BenignEvidence {
 
   /** The factor by which a setting must exceed the largest benign value or duration. */
@@ -34,7 +36,8 @@ final class BenignEvidence {
     this.runs = runs;
     this.candidates = runs.candidates();
     this.benign = runs.outcomes().stream().filter(each -> each.fault().isEmpty()).toList();
-    this.longest = IntStream.range(0, candidates.expressions().size()).mapToObj(this::longest).toList();
+    this.longest =
+        IntStream.range(0, candidates.expressions().size()).mapToObj(this::longest).toList();
     this.peak = peak(each -> true);
     this.idlePeak = peak(Outcome::isIdle);
   }
@@ -65,7 +68,12 @@ final class BenignEvidence {
     return benign.stream()
         .filter(each -> !candidates.values().isEmpty() && counts.test(each))
         .sorted(Comparator.comparing(each -> !each.isIdle()))
-        .map(each -> new Bound(Bound.THRESHOLD, each.sourceAt(Long.MAX_VALUE), runs.in(each).reading().worst()))
+        .map(
+            each ->
+                new Bound(
+                    Bound.THRESHOLD,
+                    each.sourceAt(Long.MAX_VALUE),
+                    runs.in(each).reading().worst()))
         .filter(each -> !Double.isNaN(each.value()))
         .reduce((one, other) -> sign() * other.value() > sign() * one.value() ? other : one);
   }
@@ -140,7 +148,10 @@ final class BenignEvidence {
         .anyMatch(
             outcome ->
                 runs.in(outcome).episodes(candidates.own()).stream()
-                    .anyMatch(each -> each.millis() >= near && !outcome.sourceAt(each.fromMillis()).equals(Noise.IDLE)));
+                    .anyMatch(
+                        each ->
+                            each.millis() >= near
+                                && !outcome.sourceAt(each.fromMillis()).equals(Noise.IDLE)));
   }
 
   /** Whether the condition of the rule as written was ever true. */
@@ -154,7 +165,8 @@ final class BenignEvidence {
    */
   boolean supportsTightening(Setting setting) {
     boolean isThresholdSupported =
-        setting.expression() >= candidates.own() || (isThresholdApproached() && clearsPeak(setting.expression()));
+        setting.expression() >= candidates.own()
+            || (isThresholdApproached() && clearsPeak(setting.expression()));
     boolean isForSupported =
         setting.forMillis() >= candidates.rule().forMillis()
             || (isForApproached() && setting.forMillis() > candidates.windowMillis());

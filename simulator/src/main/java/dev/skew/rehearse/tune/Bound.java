@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.observe.promql.Durations;
+
 /**
  * The benign event that limits how sensitive a setting can be.
  *
@@ -17,7 +18,9 @@ public record Bound(String setting, String event, double value) {
   public String text() {
     String source = event.equals(Noise.IDLE) ? "idle runs" : event;
     return setting.equals(FOR)
-        ? "'for' is bounded by %s: the condition held for %s".formatted(source, Durations.format(Math.round(value) * 1000))
-        : "threshold is bounded by %s: the value reached %s".formatted(source, Silence.number(value));
+        ? "'for' is bounded by %s: the condition held for %s"
+            .formatted(source, Durations.format(Math.round(value) * 1000))
+        : "threshold is bounded by %s: the value reached %s"
+            .formatted(source, Silence.number(value));
   }
 }

@@ -1,15 +1,16 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.LinkedHashSet;
-import java.util.Optional;
-import java.util.stream.LongStream;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
 /**
  * The thresholds and {@code for} durations that are tried for a rule.
  *
@@ -37,7 +38,8 @@ record Candidates(
   /** A threshold, as an index of {@link #expressions}, and a {@code for} duration. */
   record Setting(int expression, long forMillis) {}
 
-  static Candidates of(Rule.Alerting rule, RuleGroup group, long windowMillis, boolean variesThreshold) {
+  static Candidates of(
+      Rule.Alerting rule, RuleGroup group, long windowMillis, boolean variesThreshold) {
     Expr written = rule.expression();
     Optional<Threshold> found = Threshold.in(written);
     if (!variesThreshold || found.filter(Threshold::isGradual).isEmpty()) {
@@ -47,7 +49,9 @@ record Candidates(
     List<Double> values = values(threshold);
     List<Expr> expressions =
         values.stream()
-            .map(value -> value == threshold.value() ? written : threshold.replacedIn(written, value))
+            .map(
+                value ->
+                    value == threshold.value() ? written : threshold.replacedIn(written, value))
             .toList();
     return new Candidates(
         rule, group, found, expressions, values, values.indexOf(threshold.value()), windowMillis);
@@ -63,7 +67,9 @@ record Candidates(
     TreeSet<Double> values = new TreeSet<>(List.of(value));
     for (double factor : FACTORS) {
       double scaled =
-          isRatio && value > scale / 2 ? scale - (scale - value) * factor : (value == 0 ? 1 : value) * factor;
+          isRatio && value > scale / 2
+              ? scale - (scale - value) * factor
+              : (value == 0 ? 1 : value) * factor;
       if (!Double.isFinite(scaled)) {
         continue;
       }
@@ -99,7 +105,8 @@ record Candidates(
 
   Version version(Setting setting) {
     TreeSet<Long> holds = holds();
-    int holdSteps = holds.headSet(setting.forMillis).size() - holds.headSet(rule.forMillis()).size();
+    int holdSteps =
+        holds.headSet(setting.forMillis).size() - holds.headSet(rule.forMillis()).size();
     return new Version(
         new Rule.Alerting(
             rule.name(),
@@ -115,7 +122,9 @@ record Candidates(
   /** Rules that fire exactly while each of the expressions is true. */
   List<Rule.Alerting> probes() {
     return expressions.stream()
-        .map(each -> new Rule.Alerting(rule.name(), each, 0, 0, rule.labels(), Map.of(), rule.source()))
+        .map(
+            each ->
+                new Rule.Alerting(rule.name(), each, 0, 0, rule.labels(), Map.of(), rule.source()))
         .toList();
   }
 }

@@ -1,15 +1,16 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.HashMap;
-import java.util.Comparator;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.alert.AlertState;
-import dev.skew.observe.telemetry.Labels;
+
 /**
  * A period in which the condition of a rule was true for one label set.
  *

@@ -1,18 +1,19 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.function.Function;
-import java.time.Duration;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.Classifier;
+import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.fault.TimelineEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
 /**
  * A scenario whose faults are injected one at a time, so that each alert has a known cause.
  *
@@ -37,7 +38,8 @@ public record Experiment(
         scenario,
         entry ->
             classOf(entry)
-                .map(kind -> new NamedFault(entry.id().isEmpty() ? kind.label() : entry.id(), kind)),
+                .map(
+                    kind -> new NamedFault(entry.id().isEmpty() ? kind.label() : entry.id(), kind)),
         false);
   }
 
@@ -47,10 +49,13 @@ public record Experiment(
     List<TimelineEntry> entries =
         scenario.timeline().stream().filter(entry -> !entry.benign()).toList();
     Map<NamedFault, List<TimelineEntry>> faults = new TreeMap<>();
-    for (NamedFault fault : entries.stream().map(faultOf).flatMap(Optional::stream).distinct().toList()) {
+    for (NamedFault fault :
+        entries.stream().map(faultOf).flatMap(Optional::stream).distinct().toList()) {
       faults.put(
           fault,
-          entries.stream().filter(each -> faultOf.apply(each).orElse(fault).equals(fault)).toList());
+          entries.stream()
+              .filter(each -> faultOf.apply(each).orElse(fault).equals(fault))
+              .toList());
     }
     return new Experiment(scenario, faults, rotates);
   }
@@ -73,7 +78,12 @@ public record Experiment(
       for (long turn = from; turn < until; turn += rotates ? seeds : 1) {
         var fault = all.get(Math.floorMod(first + turn, all.size()));
         trials.add(
-            new Trial(with(fault.getValue()), seed, isHeldOut, Optional.of(fault.getKey()), Optional.empty()));
+            new Trial(
+                with(fault.getValue()),
+                seed,
+                isHeldOut,
+                Optional.of(fault.getKey()),
+                Optional.empty()));
       }
       trials.add(idle(seed, isHeldOut));
     }
@@ -89,7 +99,11 @@ public record Experiment(
   }
 
   /** A variant without auto-remediation, drill or measured expectations. */
-  static Scenario variant(Scenario scenario, List<TimelineEntry> timeline, Duration duration, List<Workload> workloads) {
+  static Scenario variant(
+      Scenario scenario,
+      List<TimelineEntry> timeline,
+      Duration duration,
+      List<Workload> workloads) {
     return new Scenario(
             scenario.name(),
             scenario.description(),
@@ -103,7 +117,9 @@ public record Experiment(
             List.of(),
             scenario.expect(),
             Optional.empty(),
-            scenario.model(), scenario.monitoring(), scenario.baseline())
+            scenario.model(),
+            scenario.monitoring(),
+            scenario.baseline())
         .withoutMeasuredExpectations();
   }
 }

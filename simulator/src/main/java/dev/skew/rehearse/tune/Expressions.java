@@ -1,21 +1,22 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.Aggregate;
+import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Expr.MatrixSelector;
+import dev.skew.observe.promql.Expr.NumberLiteral;
+import dev.skew.observe.promql.Expr.Subquery;
+import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import java.util.regex.Pattern;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.BinaryOperator;
-import dev.skew.observe.promql.AggregateOperator;
-import dev.skew.observe.promql.Expr.Binary;
-import dev.skew.observe.promql.Expr.NumberLiteral;
-import dev.skew.observe.promql.Expr.Call;
-import dev.skew.observe.promql.Expr.Aggregate;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.Expr.MatrixSelector;
-import dev.skew.observe.promql.Expr.Subquery;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Properties of PromQL expressions that tuning depends on. */
 final class Expressions {
 
@@ -61,14 +62,16 @@ final class Expressions {
     } else if (expression instanceof VectorSelector selector) {
       own = Math.max(0, selector.shift().offsetMillis());
     }
-    return own + expression.children().stream().mapToLong(Expressions::windowMillis).max().orElse(0);
+    return own
+        + expression.children().stream().mapToLong(Expressions::windowMillis).max().orElse(0);
   }
 
   /** Whether an expression counts events in a window. */
   static boolean countsEvents(Expr expression) {
     return !isFractional(expression)
         && nodes(expression)
-            .anyMatch(each -> each instanceof Call call && EVENT_COUNTS.contains(call.function().name()));
+            .anyMatch(
+                each -> each instanceof Call call && EVENT_COUNTS.contains(call.function().name()));
   }
 
   /** Whether an expression is evidently a rate, ratio, average or duration, and so not a count. */
@@ -84,18 +87,21 @@ final class Expressions {
         return true;
       }
     }
-    if ((expression instanceof Aggregate aggregate && aggregate.operator() == AggregateOperator.COUNT)
+    if ((expression instanceof Aggregate aggregate
+            && aggregate.operator() == AggregateOperator.COUNT)
         || (expression instanceof Binary binary && binary.isBool())) {
       return false;
     }
-    return isDivision(expression) || expression.children().stream().anyMatch(Expressions::isFractional);
+    return isDivision(expression)
+        || expression.children().stream().anyMatch(Expressions::isFractional);
   }
 
   /** The full scale of an apparent ratio (1) or percentage (100); infinite for other values. */
   static double fullScale(Expr expression) {
     String names = String.join(" ", metrics(expression));
     if (names.contains("percent")
-        || nodes(expression).anyMatch(each -> each instanceof NumberLiteral number && number.value() == 100)) {
+        || nodes(expression)
+            .anyMatch(each -> each instanceof NumberLiteral number && number.value() == 100)) {
       return 100;
     }
     boolean isMean = names.matches(".*_sum\\b.*");
@@ -111,7 +117,8 @@ final class Expressions {
             each ->
                 isDivision(each)
                     || (each instanceof Call call && call.function().name().contains("quantile"))
-                    || (each instanceof VectorSelector selector && selector.metric().matches(".*[_:]ratio.*")));
+                    || (each instanceof VectorSelector selector
+                        && selector.metric().matches(".*[_:]ratio.*")));
   }
 
   private static boolean isDivision(Expr expression) {

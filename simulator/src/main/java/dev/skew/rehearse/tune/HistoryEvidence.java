@@ -1,41 +1,49 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.DoubleSummaryStatistics;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.Backtest;
-import dev.skew.rehearse.backtest.RuleResult;
 import dev.skew.rehearse.backtest.Firing;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.backtest.RuleResult;
 import dev.skew.rehearse.tune.Outcome.Heard;
 import dev.skew.rehearse.tune.Outcome.Woken;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
 /** Presents a backtest as one more fault-free run, with times since the epoch. */
 final class HistoryEvidence {
 
   private final RuleEvaluator rules;
-  private final IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> probes = new IdentityHashMap<>();
+  private final IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> probes =
+      new IdentityHashMap<>();
   private final Backtest backtest;
 
   private HistoryEvidence(History history, RuleEvaluator rules) {
     this.rules = rules;
     rules.candidates().forEach(each -> probes.put(each.rule(), each.probes()));
-    this.backtest = Backtest.run(history, rules.book().groups(), rule -> probes.getOrDefault(rule, List.of()));
+    this.backtest =
+        Backtest.run(history, rules.book().groups(), rule -> probes.getOrDefault(rule, List.of()));
   }
 
   static Outcome of(History history, List<RuleEvaluator> books) {
-    List<Heard> heard = books.stream().map(book -> new HistoryEvidence(history, book).heard()).toList();
-    long millis = heard.get(Study.TUNED).rules().stream().mapToLong(Observation::observedMillis).max().orElse(0);
+    List<Heard> heard =
+        books.stream().map(book -> new HistoryEvidence(history, book).heard()).toList();
+    long millis =
+        heard.get(Study.TUNED).rules().stream()
+            .mapToLong(Observation::observedMillis)
+            .max()
+            .orElse(0);
     return new Outcome(Optional.empty(), millis, true, List.of(), heard, Optional.empty());
   }
 
@@ -68,7 +76,8 @@ final class HistoryEvidence {
         Alarm.merged(alarms),
         episodes,
         incidents,
-        new Reading(rule.threshold().map(each -> worst(rule.rule(), each)).orElse(Double.NaN), 0, false),
+        new Reading(
+            rule.threshold().map(each -> worst(rule.rule(), each)).orElse(Double.NaN), 0, false),
         List.of(),
         List.of());
   }
@@ -80,7 +89,13 @@ final class HistoryEvidence {
 
   private static List<Episode> episodes(List<Firing> firings) {
     return firings.stream()
-        .map(each -> new Episode(each.labels(), each.range().fromMillis(), each.range().toMillis(), each.end() == Firing.End.STILL_FIRING))
+        .map(
+            each ->
+                new Episode(
+                    each.labels(),
+                    each.range().fromMillis(),
+                    each.range().toMillis(),
+                    each.end() == Firing.End.STILL_FIRING))
         .toList();
   }
 
@@ -89,9 +104,11 @@ final class HistoryEvidence {
     Map<List<Object>, Integer> ruleOf = new HashMap<>();
     List<Rule.Alerting> alerts = rules.book().alerts();
     for (int i = 0; i < alerts.size(); i++) {
-      Optional<RuleResult> result = backtest.of(alerts.get(i)).filter(each -> !Expressions.isHeartbeat(each.rule()));
+      Optional<RuleResult> result =
+          backtest.of(alerts.get(i)).filter(each -> !Expressions.isHeartbeat(each.rule()));
       for (Firing each : result.map(RuleResult::falsePositives).orElse(List.of())) {
-        ruleOf.put(List.of(backtest.withExternalLabels(each.labels()), each.range().fromMillis()), i);
+        ruleOf.put(
+            List.of(backtest.withExternalLabels(each.labels()), each.range().fromMillis()), i);
       }
     }
     Routing routing = rules.book().routing();
@@ -101,7 +118,9 @@ final class HistoryEvidence {
       for (Page.Alert alert : page.alerts()) {
         long fired = Math.max(alert.startedAtMillis(), backtest.history().range().fromMillis());
         Integer rule = ruleOf.get(List.<Object>of(alert.labels(), fired));
-        if (alert.isFiring() && rule != null && sent.add(List.of(page.receiver(), alert.labels(), fired))) {
+        if (alert.isFiring()
+            && rule != null
+            && sent.add(List.of(page.receiver(), alert.labels(), fired))) {
           boolean isPaging = Notifications.isPaging(routing, page.receiver(), alert.labels());
           woken.add(new Woken(page.receiver(), page.atMillis(), rule, fired, fired, isPaging));
         }

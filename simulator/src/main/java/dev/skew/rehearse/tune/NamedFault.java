@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.rehearse.drill.FaultClass;
+
 /** A fault that alerts should detect. Several faults can share a class, but not a label. */
 public record NamedFault(String label, FaultClass kind) implements Comparable<NamedFault> {
 

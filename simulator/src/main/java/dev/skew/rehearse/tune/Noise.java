@@ -1,10 +1,11 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import dev.skew.rehearse.tune.Score.Voice;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * False positives from one source.
  *
@@ -27,7 +28,9 @@ public record Noise(String scenario, String event, int firings, int runs, double
     return Interval.ofRate(firings, weeks);
   }
 
-  /** Splits the alarms of fault-free runs by source. Runs without the alerts' series are ignored. */
+  /**
+   * Splits the alarms of fault-free runs by source. Runs without the alerts' series are ignored.
+   */
   static List<Noise> of(List<Outcome> outcomes, List<Voice> voices) {
     Map<List<String>, Noise> sources = new LinkedHashMap<>();
     for (Outcome outcome : outcomes) {
@@ -50,14 +53,16 @@ public record Noise(String scenario, String event, int firings, int runs, double
       return List.of(new Noise(scenario, outcome.sourceAt(0), alarms.size(), 1, weeks));
     }
     Trial.Event event = outcome.event().get();
-    int before = (int) alarms.stream().filter(each -> each.activeMillis() < event.fromMillis()).count();
+    int before =
+        (int) alarms.stream().filter(each -> each.activeMillis() < event.fromMillis()).count();
     return List.of(
         new Noise(scenario, IDLE, before, 1, event.fromMillis() / MILLIS_PER_WEEK),
         new Noise(scenario, event.label(), alarms.size() - before, 1, 1 / event.perWeek()));
   }
 
   private Noise plus(Noise other) {
-    return new Noise(scenario, event, firings + other.firings, runs + other.runs, weeks + other.weeks);
+    return new Noise(
+        scenario, event, firings + other.firings, runs + other.runs, weeks + other.weeks);
   }
 
   /**

@@ -1,10 +1,11 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.tune.Outcome.Woken;
+import dev.skew.rehearse.tune.Score.Voice;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import dev.skew.rehearse.tune.Outcome.Woken;
-import dev.skew.rehearse.tune.Score.Voice;
+
 /** Scores the notifications that match a filter. Alerts that are sent together count once. */
 record NotificationVoice(Predicate<Woken> filter) implements Voice {
 

@@ -1,34 +1,41 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.Comparator;
-import java.util.stream.LongStream;
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.AlertState;
-import dev.skew.observe.pager.Pager;
-import dev.skew.observe.pager.Page;
-import dev.skew.observe.pager.Routing;
-import dev.skew.observe.pager.Receiver;
-import dev.skew.observe.pager.Undelivered;
+import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.pager.IntegrationType;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.Pager;
+import dev.skew.observe.pager.Receiver;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.Outcome.Woken;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
 /** Routes the alerts of one run and traces each notification back to its rules. */
 final class Notifications {
 
   private static final Set<IntegrationType> PAGERS =
-      Set.of(IntegrationType.PAGERDUTY, IntegrationType.OPSGENIE, IntegrationType.VICTOROPS, IntegrationType.PUSHOVER, IntegrationType.INCIDENTIO);
+      Set.of(
+          IntegrationType.PAGERDUTY,
+          IntegrationType.OPSGENIE,
+          IntegrationType.VICTOROPS,
+          IntegrationType.PUSHOVER,
+          IntegrationType.INCIDENTIO);
 
   /** Integrations that may lead to a pager, so that the alert's severity decides. */
-  private static final Set<IntegrationType> RELAYS = Set.of(IntegrationType.WEBHOOK, IntegrationType.SNS);
+  private static final Set<IntegrationType> RELAYS =
+      Set.of(IntegrationType.WEBHOOK, IntegrationType.SNS);
 
   private record Firing(int rule, AlertTransition transition) {}
 
@@ -41,7 +48,8 @@ final class Notifications {
   private final List<Woken> delivered = new ArrayList<>();
 
   /** Takes the transitions of each alerting rule of the book. */
-  Notifications(RuleBook book, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
+  Notifications(
+      RuleBook book, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
     this.routing = book.routing();
     for (int rule = 0; rule < transitions.size(); rule++) {
       for (AlertTransition each : transitions.get(rule)) {

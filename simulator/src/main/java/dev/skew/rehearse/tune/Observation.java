@@ -1,8 +1,9 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Undelivered;
+import java.util.List;
+
 /**
  * What one alerting rule did in one run.
  *
@@ -15,14 +16,17 @@ import dev.skew.observe.pager.Undelivered;
  */
 record Observation(
     RuleCoverage coverage,
-long observedMillis, List<Alarm> alarms,
+    long observedMillis,
+    List<Alarm> alarms,
     List<List<Episode>> episodes,
-List<List<Episode>> incidents, Reading reading,
+    List<List<Episode>> incidents,
+    Reading reading,
     List<Undelivered> deliveryProblems,
     List<String> deliveryWarnings) {
 
   static Observation untested(RuleCoverage coverage) {
-    return new Observation(coverage, 0, List.of(), List.of(), List.of(), Reading.NONE, List.of(), List.of());
+    return new Observation(
+        coverage, 0, List.of(), List.of(), List.of(), Reading.NONE, List.of(), List.of());
   }
 
   boolean isEvaluated() {

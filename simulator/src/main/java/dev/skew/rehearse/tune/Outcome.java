@@ -1,8 +1,8 @@
 package dev.skew.rehearse.tune;
 
-import java.util.Map;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,11 +16,12 @@ import java.util.Optional;
  * @param defect why a routine run is not evidence of normal operation
  */
 public record Outcome(
- Optional<Trial> trial,
+    Optional<Trial> trial,
     long lastedMillis,
     boolean isWhole,
     List<Presence> presences,
-    List<Heard> heard, Optional<String> defect) {
+    List<Heard> heard,
+    Optional<String> defect) {
 
   /** Pairs a fault run with the idle run that is identical up to the fault. */
   record Key(String scenario, long seed) {}
@@ -97,7 +98,13 @@ public record Outcome(
    * @param rule the index of the alert's rule
    * @param activeMillis when its condition became true
    */
-  record Woken(String receiver, long atMillis, int rule, long activeMillis, long firedMillis, boolean isPaging) {}
+  record Woken(
+      String receiver,
+      long atMillis,
+      int rule,
+      long activeMillis,
+      long firedMillis,
+      boolean isPaging) {}
 
   /** Whether an alarm that begins now is about the fault. */
   boolean isSeenAt(long atMillis) {

@@ -2,19 +2,13 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleSetup;
-import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult.Points;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * How near a rule came to firing.

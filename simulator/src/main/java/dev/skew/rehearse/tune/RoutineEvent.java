@@ -1,8 +1,9 @@
 package dev.skew.rehearse.tune;
 
-import java.util.Map;
-import java.util.Locale;
 import dev.skew.rehearse.scenario.Scenario;
+import java.util.Locale;
+import java.util.Map;
+
 /** Events of normal operation, on which no alert should fire. */
 enum RoutineEvent {
   ROLLING_RESTART(1),
@@ -24,6 +25,7 @@ enum RoutineEvent {
 
   /** The weekly rate: the override, or else the scenario's, or else the default. */
   double perWeek(Scenario scenario, Map<String, Double> overrides) {
-    return overrides.getOrDefault(label(), scenario.baseline().getOrDefault(label(), defaultPerWeek));
+    return overrides.getOrDefault(
+        label(), scenario.baseline().getOrDefault(label(), defaultPerWeek));
   }
 }

@@ -1,17 +1,20 @@
 package dev.skew.rehearse.tune;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.Collections;
-import java.util.stream.Stream;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Reads overrides of the weekly rates of routine events. */
 public final class RoutineRates {
 
   private static final int MAX_PER_WEEK = 10_000;
-  private static final Pattern RATE = Pattern.compile("([^=\\s]+)\\s*=\\s*(\\d{1,9}(?:\\.\\d{1,9})?)(?:/week)?");
-  private static final List<String> EVENTS = Stream.of(RoutineEvent.values()).map(RoutineEvent::label).toList();
+  private static final Pattern RATE =
+      Pattern.compile("([^=\\s]+)\\s*=\\s*(\\d{1,9}(?:\\.\\d{1,9})?)(?:/week)?");
+  private static final List<String> EVENTS =
+      Stream.of(RoutineEvent.values()).map(RoutineEvent::label).toList();
 
   private RoutineRates() {}
 
@@ -31,7 +34,8 @@ public final class RoutineRates {
         rates.put(rate.group(1), Double.parseDouble(rate.group(2)));
       } else {
         throw new IllegalArgumentException(
-            "invalid rate '%s'; expected off, or an event and its weekly rate such as rolling-restart=2".formatted(item.strip()));
+            "invalid rate '%s'; expected off, or an event and its weekly rate such as rolling-restart=2"
+                .formatted(item.strip()));
       }
     }
     return checked(rates);
@@ -48,7 +52,8 @@ public final class RoutineRates {
         (event, rate) -> {
           if (!EVENTS.contains(event)) {
             throw new IllegalArgumentException(
-                "unknown routine event '%s'; expected one of %s".formatted(event, String.join(", ", EVENTS)));
+                "unknown routine event '%s'; expected one of %s"
+                    .formatted(event, String.join(", ", EVENTS)));
           }
           if (rate == null || !(rate >= 0 && rate <= MAX_PER_WEEK)) {
             throw new IllegalArgumentException(

@@ -1,16 +1,17 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.Objects;
-import java.time.Duration;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.fault.TimelineEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
 /**
  * Plans the runs of a scenario that each contain one routine event.
  *
@@ -38,27 +39,56 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
         long seed = first + trials.size() % seeds;
         RoutineScript script = new RoutineScript(scenario, event, seed, i);
         if (script.isApplicable()) {
-          Trial.Event planned = new Trial.Event(event.label(), perWeek, warmUp().toMillis(), script.missedScrapes());
-          trials.add(trial(seed, isHeldOut, planned, shifted(script.entries(), warmUp()), script.duration()));
+          Trial.Event planned =
+              new Trial.Event(event.label(), perWeek, warmUp().toMillis(), script.missedScrapes());
+          trials.add(
+              trial(
+                  seed,
+                  isHeldOut,
+                  planned,
+                  shifted(script.entries(), warmUp()),
+                  script.duration()));
         }
       }
     }
     for (BenignEntries each : BenignEntries.of(scenario)) {
       Duration from = Collections.max(List.of(warmUp(), each.start()));
-      Trial.Event planned = new Trial.Event(each.label(), each.perWeek(), from.toMillis(), List.of());
+      Trial.Event planned =
+          new Trial.Event(each.label(), each.perWeek(), from.toMillis(), List.of());
       for (int i = 0; i < Math.min(seeds, 2 * occurrences); i++) {
-        trials.add(trial(first + i, isHeldOut, planned, shifted(each.timeline(), from.minus(each.start())), each.duration()));
+        trials.add(
+            trial(
+                first + i,
+                isHeldOut,
+                planned,
+                shifted(each.timeline(), from.minus(each.start())),
+                each.duration()));
       }
     }
     return trials;
   }
 
   /** The run continues until the event has left the rules' windows. */
-  private Trial trial(long seed, boolean isHeldOut, Trial.Event event, List<TimelineEntry> timeline, Duration lasting) {
-    Duration duration = lasting.plusMillis(event.fromMillis()).plus(window(MAX_WINDOW)).plus(slack()).plusMinutes(2);
-    List<Workload> workloads = experiment.scenario().workloads().stream().map(this::steady).toList();
+  private Trial trial(
+      long seed,
+      boolean isHeldOut,
+      Trial.Event event,
+      List<TimelineEntry> timeline,
+      Duration lasting) {
+    Duration duration =
+        lasting
+            .plusMillis(event.fromMillis())
+            .plus(window(MAX_WINDOW))
+            .plus(slack())
+            .plusMinutes(2);
+    List<Workload> workloads =
+        experiment.scenario().workloads().stream().map(this::steady).toList();
     return new Trial(
-        Experiment.variant(experiment.scenario(), timeline, duration, workloads), seed, isHeldOut, Optional.empty(), Optional.of(event));
+        Experiment.variant(experiment.scenario(), timeline, duration, workloads),
+        seed,
+        isHeldOut,
+        Optional.empty(),
+        Optional.of(event));
   }
 
   /** Long enough for the workloads to start, and for the startup to leave the rules' windows. */
@@ -69,7 +99,8 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
             .map(Workload::start)
             .max(Comparator.naturalOrder())
             .orElse(Duration.ZERO);
-    Duration limit = Collections.max(List.of(MAX_WINDOW, Collections.min(List.of(firstFault(), MAX_WARM_UP))));
+    Duration limit =
+        Collections.max(List.of(MAX_WINDOW, Collections.min(List.of(firstFault(), MAX_WARM_UP))));
     return started.plus(window(limit)).plus(slack());
   }
 
@@ -82,7 +113,8 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
   }
 
   private Duration slack() {
-    long evaluation = rules.stream().mapToLong(each -> each.group().intervalMillis()).max().orElse(0);
+    long evaluation =
+        rules.stream().mapToLong(each -> each.group().intervalMillis()).max().orElse(0);
     Duration scrape = experiment.scenario().monitoring().longestScrapeInterval();
     return Collections.min(List.of(scrape.multipliedBy(2).plusMillis(evaluation), MAX_WINDOW));
   }
@@ -99,15 +131,27 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
   /** Whether a workload is running when the first fault starts. */
   private boolean isSteady(Workload workload) {
     Duration stop = workload.stop();
-    return workload.start().compareTo(firstFault()) <= 0 && (stop == null || stop.compareTo(firstFault()) > 0);
+    return workload.start().compareTo(firstFault()) <= 0
+        && (stop == null || stop.compareTo(firstFault()) > 0);
   }
 
   /** Steady workloads continue for the whole run; others keep their place in the scenario. */
   private Workload steady(Workload each) {
     return new Workload(
-        each.name(), each.target(), each.region(), each.arrival(), each.keys(), each.mix(), each.carryContext(),
-        each.waitForPosition(), each.route(), each.requests(), each.start(),
-        isSteady(each) ? null : Objects.requireNonNullElse(each.stop(), experiment.scenario().duration()));
+        each.name(),
+        each.target(),
+        each.region(),
+        each.arrival(),
+        each.keys(),
+        each.mix(),
+        each.carryContext(),
+        each.waitForPosition(),
+        each.route(),
+        each.requests(),
+        each.start(),
+        isSteady(each)
+            ? null
+            : Objects.requireNonNullElse(each.stop(), experiment.scenario().duration()));
   }
 
   private static List<TimelineEntry> shifted(List<TimelineEntry> entries, Duration by) {
@@ -118,7 +162,9 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
           new TimelineEntry(
               each.id(),
               new TimelineEntry.Window(each.window().from().plus(by), each.window().to().plus(by)),
-              repeat == null ? null : new TimelineEntry.Repeat(repeat.every(), repeat.until().plus(by)),
+              repeat == null
+                  ? null
+                  : new TimelineEntry.Repeat(repeat.every(), repeat.until().plus(by)),
               each.script(),
               each.comment(),
               true,

@@ -1,20 +1,21 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.skew.kernel.Seed;
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Seed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology.Node;
 import dev.skew.rehearse.scenario.Topology.Role;
-import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.version.Releases;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /** The simulator commands of one occurrence of a routine event, fitted to a topology. */
 final class RoutineScript {
 
@@ -71,7 +72,9 @@ final class RoutineScript {
     Map<String, List<Node>> groups = new LinkedHashMap<>();
     for (Node node : scenario.topology().nodes()) {
       if (!node.spare() && node.role() != Role.CLIENT) {
-        groups.computeIfAbsent(node.id().name().replaceFirst("-\\d+$", ""), name -> new ArrayList<>()).add(node);
+        groups
+            .computeIfAbsent(node.id().name().replaceFirst("-\\d+$", ""), name -> new ArrayList<>())
+            .add(node);
       }
     }
     return List.copyOf(groups.values());
@@ -79,7 +82,9 @@ final class RoutineScript {
 
   /** In any other group, a restart is an outage. */
   private List<List<Node>> redundantGroups() {
-    return groups().stream().filter(group -> group.size() > (role(group) == Role.ETCD ? 2 : 1)).toList();
+    return groups().stream()
+        .filter(group -> group.size() > (role(group) == Role.ETCD ? 2 : 1))
+        .toList();
   }
 
   /** Alternates between slow, graceful restarts and quick reboots. */
@@ -106,7 +111,10 @@ final class RoutineScript {
   private long restart(long at, long down, Node node, boolean reboots) {
     long begin = at;
     if (node.role() == Role.SERVICE) {
-      add(at, down + 10, "chaos node cordon --duration %ds --nodes %s".formatted(down + 10, node.id()));
+      add(
+          at,
+          down + 10,
+          "chaos node cordon --duration %ds --nodes %s".formatted(down + 10, node.id()));
       begin += 5;
     }
     // Only a power loss takes the host down, and it would cost these roles their unsynced writes.
@@ -122,7 +130,12 @@ final class RoutineScript {
           .map(Node::version)
           .max(Comparator.naturalOrder())
           .flatMap(new Releases(scenario.machinery().store().software().releases())::after)
-          .ifPresent(next -> add(0, group.size() * (pace + 10), "chaos deploy --version %s --pace %ds".formatted(next, pace)));
+          .ifPresent(
+              next ->
+                  add(
+                      0,
+                      group.size() * (pace + 10),
+                      "chaos deploy --version %s --pace %ds".formatted(next, pace)));
     } else if (role(group) == Role.SERVICE) {
       long at = 0;
       for (Node node : group.subList(0, Math.min(group.size(), MAX_RESTARTS))) {
@@ -149,7 +162,13 @@ final class RoutineScript {
       long at = 0;
       for (long percent : List.of(100 + size(10, 50), 100 - size(10, 50))) {
         long lasting = size(120, 360);
-        at = 1 + add(at, lasting, "chaos workload --factor %s --duration %ds".formatted(percent / 100.0, lasting));
+        at =
+            1
+                + add(
+                    at,
+                    lasting,
+                    "chaos workload --factor %s --duration %ds"
+                        .formatted(percent / 100.0, lasting));
       }
     }
   }

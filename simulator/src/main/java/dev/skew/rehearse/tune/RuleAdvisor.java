@@ -1,23 +1,23 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.function.ToDoubleFunction;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.promql.Durations;
-import dev.skew.world.fault.Quantities;
-import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Candidates.Setting;
+import dev.skew.rehearse.tune.Choice.Tried;
 import dev.skew.rehearse.tune.Tuning.Advice;
 import dev.skew.rehearse.tune.Tuning.Delivery;
-import dev.skew.rehearse.tune.Choice.Tried;
-import dev.skew.rehearse.tune.Candidates.Setting;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.world.fault.Quantities;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Finds better settings for one rule. They are ranked on the first half of the seeds, must hold on
@@ -43,7 +43,8 @@ final class RuleAdvisor {
     this.candidates = runs.candidates();
     this.evidence = new BenignEvidence(runs);
     this.score = runs.score();
-    this.silence = score.isSilent() || !runs.isSimulated() ? Optional.of(Silence.of(runs)) : Optional.empty();
+    this.silence =
+        score.isSilent() || !runs.isSimulated() ? Optional.of(Silence.of(runs)) : Optional.empty();
     RuleRuns selection = runs.half(false);
     boolean isVaried = !isHeartbeat() && runs.isEvaluated();
     for (Setting each : isVaried ? candidates.settings() : List.of(candidates.current())) {
@@ -107,20 +108,26 @@ final class RuleAdvisor {
     List<Setting> silent = changes(1).filter(evidence::isSilent).toList();
     List<Setting> useful = silent.stream().filter(each -> keepsDetection(each, others)).toList();
     if (silent.isEmpty()) {
-      notes.add("not loosened: no threshold or 'for' duration that was tried stops its false positives");
+      notes.add(
+          "not loosened: no threshold or 'for' duration that was tried stops its false positives");
     } else if (useful.isEmpty()) {
       Setting least =
           Collections.min(
               silent,
-              Comparator.<Setting, Boolean>comparing(each -> !evidence.hasMargin(each)).thenComparingInt(this::steps));
+              Comparator.<Setting, Boolean>comparing(each -> !evidence.hasMargin(each))
+                  .thenComparingInt(this::steps));
       notes.add(
           "not loosened: %s would stop its false positives, but %s"
               .formatted(
                   describe(least),
-                  score.findsAnything() || !runs.incidentAlarms(candidates.current()).isEmpty() ? "would miss faults that it detects now" : "no fault here shows that it would still fire"));
+                  score.findsAnything() || !runs.incidentAlarms(candidates.current()).isEmpty()
+                      ? "would miss faults that it detects now"
+                      : "no fault here shows that it would still fire"));
     }
     return Stream.of(true, false)
-        .flatMap(margin -> ranked(useful.stream().filter(each -> evidence.hasMargin(each) == margin).toList()))
+        .flatMap(
+            margin ->
+                ranked(useful.stream().filter(each -> evidence.hasMargin(each) == margin).toList()))
         .map(this::advice)
         .toList();
   }
@@ -131,16 +138,23 @@ final class RuleAdvisor {
             .filter(each -> !runs.in(each).alarms().isEmpty())
             .flatMap(each -> each.event().stream())
             .anyMatch(event -> event.fromMillis() < candidates.windowMillis())
-        && candidates.threshold().filter(each -> Expressions.isFractional(each.measured())).isPresent()
-        && score.noise().stream().noneMatch(each -> each.event().equals(Noise.HISTORY) && each.firings() > 0);
+        && candidates
+            .threshold()
+            .filter(each -> Expressions.isFractional(each.measured()))
+            .isPresent()
+        && score.noise().stream()
+            .noneMatch(each -> each.event().equals(Noise.HISTORY) && each.firings() > 0);
   }
 
   /** A rule may give up a fault only to a quiet rule that is at least as urgent. */
   private boolean keepsDetection(Setting setting, List<RuleAdvisor> others) {
     List<Alarm> incidents = runs.incidentAlarms(candidates.current());
     List<Alarm> kept = runs.incidentAlarms(setting);
-    boolean keepsIncidents = incidents.stream().allMatch(each -> kept.stream().anyMatch(other -> each.isOnAt(other.fromMillis())));
-    boolean detects = tried(setting).score().findsAnything() && heldOut.score(setting).findsAnything();
+    boolean keepsIncidents =
+        incidents.stream()
+            .allMatch(each -> kept.stream().anyMatch(other -> each.isOnAt(other.fromMillis())));
+    boolean detects =
+        tried(setting).score().findsAnything() && heldOut.score(setting).findsAnything();
     if (!keepsIncidents || (incidents.isEmpty() && !detects)) {
       return false;
     }
@@ -151,7 +165,10 @@ final class RuleAdvisor {
         .allMatch(
             fault ->
                 others.stream()
-                    .filter(each -> !each.isNoisy() && Severity.of(each.runs.rule()).compareTo(severity) >= 0)
+                    .filter(
+                        each ->
+                            !each.isNoisy()
+                                && Severity.of(each.runs.rule()).compareTo(severity) >= 0)
                     .anyMatch(each -> each.score.times(fault) >= score.times(fault)));
   }
 
@@ -159,15 +176,21 @@ final class RuleAdvisor {
     // A rule is not stretched to cover a fault that only other rules detect.
     List<NamedFault> faults =
         score.found().keySet().stream()
-            .filter(fault -> score.usuallyDetects(fault) || others.stream().noneMatch(each -> each.score.usuallyDetects(fault)))
+            .filter(
+                fault ->
+                    score.usuallyDetects(fault)
+                        || others.stream().noneMatch(each -> each.score.usuallyDetects(fault)))
             .toList();
     Score before = tried(candidates.current()).score();
     List<Setting> faster =
         changes(-1)
-            .filter(each -> faults.stream().anyMatch(fault -> isFaster(tried(each).score(), before, fault)))
+            .filter(
+                each ->
+                    faults.stream().anyMatch(fault -> isFaster(tried(each).score(), before, fault)))
             .toList();
     List<Setting> supported = faster.stream().filter(evidence::supportsTightening).toList();
-    List<Advice> confirmed = ranked(supported).map(this::advice).filter(Advice::isSignificantlyFaster).toList();
+    List<Advice> confirmed =
+        ranked(supported).map(this::advice).filter(Advice::isSignificantlyFaster).toList();
     if (supported.isEmpty() && !faster.isEmpty()) {
       notes.add("not tightened: " + obstacle(faster));
     } else if (confirmed.isEmpty() && !supported.isEmpty()) {
@@ -179,14 +202,19 @@ final class RuleAdvisor {
   }
 
   private static boolean isFaster(Score after, Score before, NamedFault fault) {
-    return after.usuallyDetects(fault) && after.blindSeconds(fault) <= before.blindSeconds(fault) - MIN_GAIN_SECONDS;
+    return after.usuallyDetects(fault)
+        && after.blindSeconds(fault) <= before.blindSeconds(fault) - MIN_GAIN_SECONDS;
   }
 
   private String obstacle(List<Setting> faster) {
-    if (evidence.isForApproached() || (evidence.isThresholdApproached() && faster.stream().noneMatch(each -> each.expression() == candidates.own()))) {
+    if (evidence.isForApproached()
+        || (evidence.isThresholdApproached()
+            && faster.stream().noneMatch(each -> each.expression() == candidates.own()))) {
       return "a faster setting would leave too little margin for benign events";
     }
-    return (evidence.wasTrue() ? "no benign event kept its condition true for long" : "no benign event made its condition true")
+    return (evidence.wasTrue()
+            ? "no benign event kept its condition true for long"
+            : "no benign event made its condition true")
         + ", so nothing shows that a faster setting is safe";
   }
 
@@ -204,7 +232,8 @@ final class RuleAdvisor {
     double fast = settings.stream().mapToDouble(undetected).min().orElse(0) + MIN_GAIN_SECONDS;
     return settings.stream()
         .sorted(
-            Comparator.<Setting>comparingDouble(each -> Math.max(fast, undetected.applyAsDouble(each)))
+            Comparator.<Setting>comparingDouble(
+                    each -> Math.max(fast, undetected.applyAsDouble(each)))
                 .thenComparingInt(this::steps)
                 .thenComparingDouble(undetected));
   }
@@ -218,13 +247,18 @@ final class RuleAdvisor {
   }
 
   private Advice advice(Setting setting) {
-    return new Advice(tried(setting).version(), heldOut.score(), heldOut.score(setting), evidence.bounds(setting));
+    return new Advice(
+        tried(setting).version(),
+        heldOut.score(),
+        heldOut.score(setting),
+        evidence.bounds(setting));
   }
 
   private String describe(Setting setting) {
     List<String> parts = new ArrayList<>();
     if (setting.expression() != candidates.own()) {
-      parts.add("a threshold of " + Quantities.number(candidates.values().get(setting.expression())));
+      parts.add(
+          "a threshold of " + Quantities.number(candidates.values().get(setting.expression())));
     }
     if (setting.forMillis() != runs.rule().forMillis()) {
       parts.add("'for: " + Durations.format(setting.forMillis()) + "'");
@@ -240,7 +274,10 @@ final class RuleAdvisor {
   OfRule result(String name, Optional<Advice> advice, Delivery delivery) {
     Optional<Setting> chosen =
         advice.flatMap(
-            best -> tried.keySet().stream().filter(each -> tried(each).version().equals(best.version())).findFirst());
+            best ->
+                tried.keySet().stream()
+                    .filter(each -> tried(each).version().equals(best.version()))
+                    .findFirst());
     if (chosen.filter(each -> !evidence.hasMargin(each)).isPresent()) {
       notes.add("the recommended setting has little margin: a slightly larger event would fire it");
     }
@@ -253,6 +290,7 @@ final class RuleAdvisor {
         advice,
         score.isAlwaysOn() || isHeartbeat() ? List.of() : evidence.bounds(candidates.current()),
         List.copyOf(notes),
-        delivery, runs.gaps().stream().map(Gap::message).toList());
+        delivery,
+        runs.gaps().stream().map(Gap::message).toList());
   }
 }

@@ -1,7 +1,5 @@
 package dev.skew.rehearse.tune;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.observe.alert.Rule;
@@ -10,8 +8,9 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.template.AlertTemplate;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Rules that are judged together.
@@ -19,10 +18,7 @@ import java.util.List;
  * @param routing who hears of their alerts
  * @param alerts the alerting rules, in the order of the groups
  */
-public record RuleBook(
-    List<RuleGroup> groups,
-    Routing routing,
-    List<Rule.Alerting> alerts) {
+public record RuleBook(List<RuleGroup> groups, Routing routing, List<Rule.Alerting> alerts) {
 
   /** Includes rules that cannot be exercised; {@link Tuner} has a lower limit for the others. */
   private static final int MOST_ALERTS = 5_000;

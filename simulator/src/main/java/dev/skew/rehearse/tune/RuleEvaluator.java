@@ -1,21 +1,22 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.IdentityHashMap;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Collections;
-import java.util.function.Function;
+import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleReplay;
-import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.Outcome.Heard;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
 /**
  * Evaluates the rules of a book and their candidate thresholds on a finished run. Thread-safe.
  *
@@ -23,7 +24,8 @@ import dev.skew.rehearse.tune.Outcome.Heard;
  */
 record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<String>> untested) {
 
-  static RuleEvaluator of(RuleBook book, boolean variesThresholds, Function<Rule.Alerting, Optional<String>> untested) {
+  static RuleEvaluator of(
+      RuleBook book, boolean variesThresholds, Function<Rule.Alerting, Optional<String>> untested) {
     SelectorCoverage graph = new SelectorCoverage(book.groups(), List.of());
     List<Candidates> candidates = new ArrayList<>();
     for (RuleGroup group : book.groups()) {
@@ -40,7 +42,8 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
         }
       }
     }
-    return new RuleEvaluator(book, List.copyOf(candidates), book.alerts().stream().map(untested).toList());
+    return new RuleEvaluator(
+        book, List.copyOf(candidates), book.alerts().stream().map(untested).toList());
   }
 
   /**
@@ -49,7 +52,8 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
    * @param setup whose source includes what its sink receives
    * @param eventMillis when the routine event starts, or else the start
    */
-  record Input(RuleSetup setup, List<Labels> series, long startMillis, long eventMillis, long endMillis) {}
+  record Input(
+      RuleSetup setup, List<Labels> series, long startMillis, long eventMillis, long endMillis) {}
 
   /** Rules that the series cannot exercise are not evaluated. */
   Heard evaluate(Input input) {
@@ -58,7 +62,8 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < coverage.size(); i++) {
       Rule.Alerting rule = book.alerts().get(i);
-      if ((untested.get(i).isEmpty() && coverage.get(i).isTestable()) || Expressions.isHeartbeat(rule)) {
+      if ((untested.get(i).isEmpty() && coverage.get(i).isTestable())
+          || Expressions.isHeartbeat(rule)) {
         needed.add(rule);
         analysis.dependencies(rule.expression()).stream()
             .filter(Rule.Recording.class::isInstance)
@@ -71,7 +76,8 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
             .filter(group -> !group.rules().isEmpty())
             .toList();
     List<List<AlertTransition>> transitions = replay(groups, book.alerts(), input.setup, input);
-    Notifications notifications = new Notifications(book, transitions, input.startMillis, input.endMillis);
+    Notifications notifications =
+        new Notifications(book, transitions, input.startMillis, input.endMillis);
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < coverage.size(); i++) {
       Candidates rule = candidates.get(i);
@@ -79,8 +85,10 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
           needed.contains(rule.rule())
               ? new Observation(
                   coverage.get(i),
-input.endMillis - input.startMillis, Alarm.of(transitions.get(i), input.startMillis),
-                  episodes(rule, input), List.of(),
+                  input.endMillis - input.startMillis,
+                  Alarm.of(transitions.get(i), input.startMillis),
+                  episodes(rule, input),
+                  List.of(),
                   Reading.of(rule, transitions.get(i), input),
                   notifications.problems(i),
                   notifications.warnings(i))
@@ -92,14 +100,21 @@ input.endMillis - input.startMillis, Alarm.of(transitions.get(i), input.startMil
   private static List<List<Episode>> episodes(Candidates rule, Input input) {
     RuleSetup setup = input.setup;
     RuleSetup readOnly =
-        new RuleSetup(setup.engine(), setup.source(), (series, at, value) -> {}, setup.phases(), setup.server());
+        new RuleSetup(
+            setup.engine(),
+            setup.source(),
+            (series, at, value) -> {},
+            setup.phases(),
+            setup.server());
     long interval = rule.group().intervalMillis();
     List<List<Episode>> episodes = new ArrayList<>();
     boolean mayBeTrue = true;
     for (Rule probe : rule.probes()) {
       List<Rule> only = List.of(probe);
       List<AlertTransition> transitions =
-          mayBeTrue ? replay(List.of(with(rule.group(), only)), only, readOnly, input).get(0) : List.of();
+          mayBeTrue
+              ? replay(List.of(with(rule.group(), only)), only, readOnly, input).get(0)
+              : List.of();
       episodes.add(Episode.of(transitions, input.startMillis, input.endMillis, interval));
       // Later thresholds are less sensitive. Only a group's limit can hide a true condition.
       mayBeTrue = !transitions.isEmpty() || rule.group().limit() > 0;
@@ -116,12 +131,18 @@ input.endMillis - input.startMillis, Alarm.of(transitions.get(i), input.startMil
         setup,
         input.startMillis,
         input.endMillis,
-        (rule, transition) -> byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition));
+        (rule, transition) ->
+            byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition));
     return alerts.stream().map(rule -> byRule.getOrDefault(rule, List.of())).toList();
   }
 
   private static RuleGroup with(RuleGroup group, List<Rule> rules) {
     return new RuleGroup(
-        group.file(), group.name(), group.intervalMillis(), group.queryOffsetMillis(), group.limit(), rules);
+        group.file(),
+        group.name(),
+        group.intervalMillis(),
+        group.queryOffsetMillis(),
+        group.limit(),
+        rules);
   }
 }

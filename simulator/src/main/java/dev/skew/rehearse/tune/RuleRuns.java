@@ -1,14 +1,15 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.rehearse.tune.Score.Voice;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import java.util.stream.IntStream;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.observe.lint.Gap;
-import dev.skew.rehearse.tune.Score.Voice;
+import java.util.stream.Stream;
+
 /**
  * One rule's view of the outcomes of a tuning.
  *
@@ -16,11 +17,14 @@ import dev.skew.rehearse.tune.Score.Voice;
  * @param index its index among the alerts of that book
  * @param untested why it was left out of the simulated runs, if it was
  */
-record RuleRuns(Candidates candidates, int book, int index, Optional<String> untested, List<Outcome> outcomes) {
+record RuleRuns(
+    Candidates candidates, int book, int index, Optional<String> untested, List<Outcome> outcomes) {
 
   static List<RuleRuns> of(RuleEvaluator rules, int book, List<Outcome> outcomes) {
     return IntStream.range(0, rules.candidates().size())
-        .mapToObj(i -> new RuleRuns(rules.candidates().get(i), book, i, rules.untested().get(i), outcomes))
+        .mapToObj(
+            i ->
+                new RuleRuns(rules.candidates().get(i), book, i, rules.untested().get(i), outcomes))
         .toList();
   }
 
@@ -58,20 +62,33 @@ record RuleRuns(Candidates candidates, int book, int index, Optional<String> unt
   }
 
   private Stream<RuleCoverage> coverages() {
-    return outcomes.stream().filter(each -> each.trial().isPresent()).map(each -> in(each).coverage());
+    return outcomes.stream()
+        .filter(each -> each.trial().isPresent())
+        .map(each -> in(each).coverage());
   }
 
   /** The coverage in the run that has most of the rule's metrics, which diagnoses gaps best. */
   RuleCoverage coverage() {
     return coverages()
-        .min(Comparator.comparingLong(each -> each.gaps().stream().filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC).count()))
+        .min(
+            Comparator.comparingLong(
+                each ->
+                    each.gaps().stream()
+                        .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
+                        .count()))
         .orElse(new RuleCoverage(false, false, List.of()));
   }
 
   /** What matches nothing in any simulated run. */
   List<Gap> gaps() {
     return coverage().gaps().stream()
-        .filter(gap -> coverages().allMatch(run -> run.gaps().stream().anyMatch(each -> each.expression().equals(gap.expression()))))
+        .filter(
+            gap ->
+                coverages()
+                    .allMatch(
+                        run ->
+                            run.gaps().stream()
+                                .anyMatch(each -> each.expression().equals(gap.expression()))))
         .toList();
   }
 
@@ -80,7 +97,13 @@ record RuleRuns(Candidates candidates, int book, int index, Optional<String> unt
     return outcomes.stream()
         .map(each -> in(each).incidents())
         .filter(each -> !each.isEmpty())
-        .flatMap(each -> Episode.alarms(each.get(setting.expression()), candidates.version(setting).rule(), candidates.group().intervalMillis()).stream())
+        .flatMap(
+            each ->
+                Episode.alarms(
+                    each.get(setting.expression()),
+                    candidates.version(setting).rule(),
+                    candidates.group().intervalMillis())
+                    .stream())
         .toList();
   }
 
@@ -89,7 +112,8 @@ record RuleRuns(Candidates candidates, int book, int index, Optional<String> unt
     return new RuleRuns(
         candidates,
         book,
-        index, untested,
+        index,
+        untested,
         outcomes.stream()
             .filter(each -> each.trial().map(trial -> trial.isHeldOut() == isHeldOut).orElse(true))
             .toList());
@@ -112,7 +136,8 @@ record RuleRuns(Candidates candidates, int book, int index, Optional<String> unt
         Observation seen = RuleRuns.this.in(outcome);
         return isCurrent
             ? seen.alarms()
-            : Episode.alarms(seen.episodes(setting.expression()), changed, candidates.group().intervalMillis());
+            : Episode.alarms(
+                seen.episodes(setting.expression()), changed, candidates.group().intervalMillis());
       }
 
       @Override

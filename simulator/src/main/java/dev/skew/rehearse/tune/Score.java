@@ -5,7 +5,6 @@ import dev.skew.rehearse.tune.Outcome.Presence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +122,14 @@ public record Score(
     }
     Map<NamedFault, Found> found = new TreeMap<>();
     tallies.forEach((fault, tally) -> found.put(fault, tally.found()));
-    return new Score(found, right, inVain, onQuiet, Noise.of(outcomes, voices), 2 * onAtEnd > quietRuns, sorted(resets));
+    return new Score(
+        found,
+        right,
+        inVain,
+        onQuiet,
+        Noise.of(outcomes, voices),
+        2 * onAtEnd > quietRuns,
+        sorted(resets));
   }
 
   private static List<Alarm> caused(Outcome outcome, @Nullable Outcome twin, List<Voice> voices) {

@@ -1,8 +1,9 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.alert.Rule;
 import java.util.Comparator;
 import java.util.Locale;
-import dev.skew.observe.alert.Rule;
+
 /** Common values of the {@code severity} label, from the least to the most urgent. */
 enum Severity {
   INFO,
@@ -13,7 +14,19 @@ enum Severity {
   static Severity of(String label) {
     return switch (label.toLowerCase(Locale.ROOT)) {
       case "none", "info", "notice", "low" -> INFO;
-      case "critical", "crit", "page", "pager", "urgent", "emergency", "fatal", "high", "p0", "p1", "sev0", "sev1" -> CRITICAL;
+      case "critical",
+          "crit",
+          "page",
+          "pager",
+          "urgent",
+          "emergency",
+          "fatal",
+          "high",
+          "p0",
+          "p1",
+          "sev0",
+          "sev1" ->
+          CRITICAL;
       default -> WARNING;
     };
   }

@@ -1,17 +1,17 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Comparator;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
-import dev.skew.rehearse.tune.Tuning.Addition;
-import dev.skew.rehearse.tune.Score.Found;
 import dev.skew.rehearse.tune.Candidates.Setting;
+import dev.skew.rehearse.tune.Score.Found;
+import dev.skew.rehearse.tune.Tuning.Addition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Suggests built-in rules for faults that the user's rules miss.
@@ -25,7 +25,9 @@ record Shipped(RuleBook book, List<RuleRuns> rules, RuleBook users) {
 
   private record Option(Addition addition, Score selection) {}
 
-  /** For each fault, a rule that detects it soon and is silent on routine events, if there is one. */
+  /**
+   * For each fault, a rule that detects it soon and is silent on routine events, if there is one.
+   */
   Map<NamedFault, Addition> additionsFor(List<NamedFault> faults) {
     List<Option> options = rules.stream().flatMap(each -> option(each).stream()).toList();
     Map<NamedFault, Addition> additions = new TreeMap<>();
@@ -37,7 +39,13 @@ record Shipped(RuleBook book, List<RuleRuns> rules, RuleBook users) {
   private Optional<Option> option(RuleRuns rule) {
     List<Rule.Recording> reads = new ArrayList<>(recordings(rule.rule().expression()));
     List<Rule> present = users.groups().stream().flatMap(each -> each.rules().stream()).toList();
-    reads.removeIf(read -> present.stream().anyMatch(each -> each.name().equals(read.name()) && each.expression().equals(read.expression())));
+    reads.removeIf(
+        read ->
+            present.stream()
+                .anyMatch(
+                    each ->
+                        each.name().equals(read.name())
+                            && each.expression().equals(read.expression())));
     if (present.stream().anyMatch(each -> collides(each, rule.rule(), reads))) {
       return Optional.empty();
     }
@@ -49,11 +57,17 @@ record Shipped(RuleBook book, List<RuleRuns> rules, RuleBook users) {
         .map(
             setting ->
                 new Option(
-                    new Addition(candidates.group().file(), candidates.version(setting).rule(), reads, rule.half(true).score(setting)),
+                    new Addition(
+                        candidates.group().file(),
+                        candidates.version(setting).rule(),
+                        reads,
+                        rule.half(true).score(setting)),
                     rule.half(false).score(setting)));
   }
 
-  /** Whether adding an alert and its recording rules would duplicate the output of a user's rule. */
+  /**
+   * Whether adding an alert and its recording rules would duplicate the output of a user's rule.
+   */
   private static boolean collides(Rule present, Rule.Alerting alert, List<Rule.Recording> reads) {
     return present instanceof Rule.Alerting other
         ? other.name().equals(alert.name()) && Severity.label(other).equals(Severity.label(alert))
@@ -77,9 +91,13 @@ record Shipped(RuleBook book, List<RuleRuns> rules, RuleBook users) {
   private static Optional<Addition> best(NamedFault fault, List<Option> options) {
     List<Option> detecting =
         options.stream()
-            .filter(each -> each.selection.usuallyDetects(fault) && each.addition.score().usuallyDetects(fault))
+            .filter(
+                each ->
+                    each.selection.usuallyDetects(fault)
+                        && each.addition.score().usuallyDetects(fault))
             .toList();
-    double soonest = detecting.stream().mapToDouble(each -> each.selection.blindSeconds(fault)).min().orElse(0);
+    double soonest =
+        detecting.stream().mapToDouble(each -> each.selection.blindSeconds(fault)).min().orElse(0);
     return detecting.stream()
         .filter(each -> each.selection.blindSeconds(fault) <= soonest + LITTLE_SECONDS)
         .min(

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.observe.lint.Gap;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.promql.Durations;
 import dev.skew.world.fault.Quantities;
 import java.math.BigDecimal;
@@ -32,18 +32,23 @@ public record Silence(boolean isTested, String reason, List<String> missing) {
   }
 
   static Silence of(RuleRuns runs) {
-    List<Outcome> faulty = runs.outcomes().stream().filter(each -> each.fault().isPresent()).toList();
+    List<Outcome> faulty =
+        runs.outcomes().stream().filter(each -> each.fault().isPresent()).toList();
     if (!runs.isSimulated()) {
       RuleCoverage coverage = runs.coverage();
       return new Silence(
           false,
-          runs.untested().orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
+          runs.untested()
+              .orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
           coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList());
     }
     return of(
         runs.rule(),
         faulty.stream().map(each -> runs.in(each).reading()).toList(),
-        runs.outcomes().stream().filter(Outcome::isIdle).map(each -> runs.in(each).reading()).toList());
+        runs.outcomes().stream()
+            .filter(Outcome::isIdle)
+            .map(each -> runs.in(each).reading())
+            .toList());
   }
 
   /**

@@ -1,29 +1,29 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
-import java.util.function.Function;
 import dev.skew.observe.pager.Undelivered;
-import dev.skew.rehearse.tune.Tuning.Seeds;
-import dev.skew.rehearse.tune.Tuning.OfRule;
-import dev.skew.rehearse.tune.Tuning.Advice;
-import dev.skew.rehearse.tune.Tuning.Mistake;
-import dev.skew.rehearse.tune.Tuning.Delivery;
-import dev.skew.rehearse.tune.Tuning.Routine;
 import dev.skew.rehearse.tune.Outcome.Presence;
 import dev.skew.rehearse.tune.Outcome.Woken;
 import dev.skew.rehearse.tune.Score.Voice;
+import dev.skew.rehearse.tune.Tuning.Advice;
 import dev.skew.rehearse.tune.Tuning.Comparison;
+import dev.skew.rehearse.tune.Tuning.Delivery;
+import dev.skew.rehearse.tune.Tuning.Mistake;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.Routine;
+import dev.skew.rehearse.tune.Tuning.Seeds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Turns the outcomes of all runs into a {@link Tuning}. */
 final class Study {
@@ -69,7 +69,8 @@ final class Study {
         whole,
         firstBy(results),
         results,
-        new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book).additionsFor(Tuning.undetected(whole, results)),
+        new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book)
+            .additionsFor(Tuning.undetected(whole, results)),
         told(page -> true),
         receivers(),
         comparison(whole),
@@ -89,13 +90,15 @@ final class Study {
 
   private List<OfRule> results() {
     List<RuleAdvisor> advisors = rules.stream().map(RuleAdvisor::new).toList();
-    List<List<Advice>> options = advisors.stream().map(each -> each.options(advisors, discarded)).toList();
+    List<List<Advice>> options =
+        advisors.stream().map(each -> each.options(advisors, discarded)).toList();
     List<Optional<Advice>> chosen = Tiers.choose(book.alerts(), options);
     List<OfRule> results = new ArrayList<>();
     for (int i = 0; i < rules.size(); i++) {
       RuleAdvisor advisor = advisors.get(i);
       if (chosen.get(i).isEmpty() && !options.get(i).isEmpty()) {
-        advisor.note("not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
+        advisor.note(
+            "not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
       }
       inFaultRuns(i, Observation::deliveryWarnings).forEach(advisor::note);
       results.add(advisor.result(names.get(i), chosen.get(i), delivery(i, advisor)));
@@ -113,8 +116,10 @@ final class Study {
   private Delivery delivery(int rule, RuleAdvisor advisor) {
     Score told = told(page -> page.rule() == rule);
     Score fired = rules.get(rule).score();
-    boolean isLost = fired.found().keySet().stream().anyMatch(each -> told.times(each) < fired.times(each));
-    List<Undelivered> problems = isLost ? inFaultRuns(rule, Observation::deliveryProblems) : List.of();
+    boolean isLost =
+        fired.found().keySet().stream().anyMatch(each -> told.times(each) < fired.times(each));
+    List<Undelivered> problems =
+        isLost ? inFaultRuns(rule, Observation::deliveryProblems) : List.of();
     if (isLost && problems.isEmpty()) {
       advisor.note("in some runs, the alert or the fault ended before a notification was sent");
     }
@@ -139,7 +144,8 @@ final class Study {
                   routines.merge(
                       List.of(outcome.scenario(), event.label()),
                       new Routine(outcome.scenario(), event.label(), event.perWeek(), 1),
-                      (one, other) -> new Routine(one.scenario(), one.event(), one.perWeek(), one.runs() + 1)));
+                      (one, other) ->
+                          new Routine(one.scenario(), one.event(), one.perWeek(), one.runs() + 1)));
     }
     return List.copyOf(routines.values());
   }
@@ -147,17 +153,26 @@ final class Study {
   private List<String> notes(Score whole) {
     Set<String> notes = new LinkedHashSet<>();
     for (Outcome each : discarded) {
-      notes.add("%s: discarded a %s run because %s".formatted(each.scenario(), each.sourceAt(Long.MAX_VALUE), each.defect().orElseThrow()));
+      notes.add(
+          "%s: discarded a %s run because %s"
+              .formatted(
+                  each.scenario(), each.sourceAt(Long.MAX_VALUE), each.defect().orElseThrow()));
     }
-    if (!simulated.isEmpty() && outcomes.stream().allMatch(each -> each.isIdle() || each.fault().isPresent())) {
-      notes.add("no routine events were run, so false positives are underestimated and no rule is tightened");
+    if (!simulated.isEmpty()
+        && outcomes.stream().allMatch(each -> each.isIdle() || each.fault().isPresent())) {
+      notes.add(
+          "no routine events were run, so false positives are underestimated and no rule is tightened");
     }
-    whole.found().forEach(
-        (fault, found) -> {
-          if (found.of() == 0) {
-            notes.add(fault.label() + " was never injected: its command was refused, or the run ended first");
-          }
-        });
+    whole
+        .found()
+        .forEach(
+            (fault, found) -> {
+              if (found.of() == 0) {
+                notes.add(
+                    fault.label()
+                        + " was never injected: its command was refused, or the run ended first");
+              }
+            });
     return List.copyOf(notes);
   }
 
@@ -174,7 +189,9 @@ final class Study {
         falsePositive(trial, outcome).ifPresent(mistakes::add);
       }
       for (Presence each : Score.missed(outcome, idle.get(outcome.key()), voices)) {
-        mistakes.add(new Mistake(trial, each.beganMillis(), each.seenUntil(outcome.lastedMillis()), List.of()));
+        mistakes.add(
+            new Mistake(
+                trial, each.beganMillis(), each.seenUntil(outcome.lastedMillis()), List.of()));
       }
     }
     return mistakes;
@@ -183,7 +200,9 @@ final class Study {
   private Optional<Mistake> falsePositive(Trial trial, Outcome outcome) {
     List<RuleRuns> fired =
         rules.stream()
-            .filter(each -> !each.in(outcome).alarms().isEmpty() && !Expressions.isHeartbeat(each.rule()))
+            .filter(
+                each ->
+                    !each.in(outcome).alarms().isEmpty() && !Expressions.isHeartbeat(each.rule()))
             .toList();
     return fired.stream()
         .flatMap(each -> each.in(outcome).alarms().stream())

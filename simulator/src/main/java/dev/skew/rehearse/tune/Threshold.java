@@ -1,14 +1,14 @@
 package dev.skew.rehearse.tune;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
-import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.Unary;
+import dev.skew.observe.promql.PromqlEngine;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Optional;
 
 /**
@@ -45,7 +45,10 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     Optional<Threshold> left = in(set.left());
     Optional<Threshold> right = in(set.right());
     if (set.operator() == BinaryOperator.OR) {
-      return left.filter(Threshold::isGradual).or(() -> right.filter(Threshold::isGradual)).or(() -> left).or(() -> right);
+      return left.filter(Threshold::isGradual)
+          .or(() -> right.filter(Threshold::isGradual))
+          .or(() -> left)
+          .or(() -> right);
     }
     if (set.operator() == BinaryOperator.UNLESS) {
       return left;
@@ -68,12 +71,15 @@ record Threshold(Binary comparison, boolean isLast, double value) {
 
   /** As in {@code (x > 5) * on (instance) group_left (nodename) node_uname_info}. */
   private static boolean isLabelJoin(Binary binary) {
-    return binary.operator() == BinaryOperator.MULTIPLY && binary.matching().many() == Expr.Matching.Many.LEFT;
+    return binary.operator() == BinaryOperator.MULTIPLY
+        && binary.matching().many() == Expr.Matching.Many.LEFT;
   }
 
   /** Removes the rounding error of arithmetic on decimal constants. */
   static double rounded(double value) {
-    return Double.isFinite(value) ? new BigDecimal(value).round(new MathContext(12)).doubleValue() : value;
+    return Double.isFinite(value)
+        ? new BigDecimal(value).round(new MathContext(12)).doubleValue()
+        : value;
   }
 
   private static Optional<Double> calculate(BinaryOperator operator, double left, double right) {
@@ -96,7 +102,10 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     }
     if (expression instanceof Binary binary) {
       return number(binary.left())
-          .flatMap(left -> number(binary.right()).flatMap(right -> calculate(binary.operator(), left, right)))
+          .flatMap(
+              left ->
+                  number(binary.right())
+                      .flatMap(right -> calculate(binary.operator(), left, right)))
           .map(Threshold::rounded);
     }
     return expression instanceof NumberLiteral literal
@@ -129,7 +138,8 @@ record Threshold(Binary comparison, boolean isLast, double value) {
 
   /** Whether only whole numbers make sense. */
   boolean isCount() {
-    return Expressions.countsEvents(measured()) || (value == Math.rint(value) && !Expressions.isFractional(measured()));
+    return Expressions.countsEvents(measured())
+        || (value == Math.rint(value) && !Expressions.isFractional(measured()));
   }
 
   /** The one of two values that is nearer to it, or farther beyond; NaN is no value. */
@@ -166,7 +176,8 @@ record Threshold(Binary comparison, boolean isLast, double value) {
       left = isLast ? left : constant(left, other);
       right = isLast ? constant(right, other) : right;
     }
-    return new Binary(binary.operator(), left, right, binary.isBool(), binary.matching(), binary.span());
+    return new Binary(
+        binary.operator(), left, right, binary.isBool(), binary.matching(), binary.span());
   }
 
   /** The windows of a multiwindow alert share one threshold, and change together. */
@@ -189,8 +200,15 @@ record Threshold(Binary comparison, boolean isLast, double value) {
     }
     if (written instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
       double factor = rounded(value / number(product.right()).orElseThrow());
-      if (Double.isFinite(factor) && BigDecimal.valueOf(factor).stripTrailingZeros().precision() <= 6) {
-        return new Binary(product.operator(), constant(product.left(), factor), product.right(), false, product.matching(), product.span());
+      if (Double.isFinite(factor)
+          && BigDecimal.valueOf(factor).stripTrailingZeros().precision() <= 6) {
+        return new Binary(
+            product.operator(),
+            constant(product.left(), factor),
+            product.right(),
+            false,
+            product.matching(),
+            product.span());
       }
     }
     return new NumberLiteral(value, written.span());

@@ -1,15 +1,16 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.Collections;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.tune.Tuning.Advice;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 /** Chooses among the options of all rules so that severity tiers stay distinct and in order. */
 final class Tiers {
 
@@ -66,7 +67,8 @@ final class Tiers {
     List<Advice> own = options.get(rule);
     for (int i = 0; i <= own.size() && steps++ < MAX_STEPS; i++) {
       chosen.set(rule, i < own.size() ? Optional.of(own.get(i)) : Optional.empty());
-      if (family.subList(0, position).stream().allMatch(other -> fits(rule, other)) && assign(family, position + 1)) {
+      if (family.subList(0, position).stream().allMatch(other -> fits(rule, other))
+          && assign(family, position + 1)) {
         return true;
       }
     }
@@ -87,11 +89,15 @@ final class Tiers {
     int holds = Long.compare(first.forMillis(), second.forMillis());
     int newHolds = Long.compare(changed(one).forMillis(), changed(other).forMillis());
     if (thresholds == 0) {
-      return newHolds == holds || (holds == 0 && newHolds == Integer.signum(Severity.of(first).compareTo(Severity.of(second))));
+      return newHolds == holds
+          || (holds == 0
+              && newHolds == Integer.signum(Severity.of(first).compareTo(Severity.of(second))));
     }
     // The thresholds keep the tiers apart. The higher tier must not be sped up past the lower one.
     int higher = thresholds > 0 ? one : other;
-    return newHolds != -thresholds || newHolds == holds || changed(higher).forMillis() >= rules.get(higher).forMillis();
+    return newHolds != -thresholds
+        || newHolds == holds
+        || changed(higher).forMillis() >= rules.get(higher).forMillis();
   }
 
   private Rule.Alerting changed(int rule) {
@@ -103,7 +109,8 @@ final class Tiers {
     if (Severity.label(one).equals(Severity.label(other))) {
       return measured(one).equals(measured(other));
     }
-    return one.name().equals(other.name()) || Expressions.metrics(measured(one)).equals(Expressions.metrics(measured(other)));
+    return one.name().equals(other.name())
+        || Expressions.metrics(measured(one)).equals(Expressions.metrics(measured(other)));
   }
 
   private static Expr measured(Rule.Alerting rule) {

@@ -1,12 +1,13 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.Optional;
-import java.time.Duration;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * One run of a tuning: with a fault, with a routine event, or idle.
  *
@@ -36,7 +37,8 @@ public record Trial(
             (target, atNanos, intervalNanos) ->
                 atNanos >= fromNanos
                     && atNanos < fromNanos + intervalNanos
-                    && missedScrapes.stream().anyMatch(node -> target.get("instance").startsWith(node + ":")));
+                    && missedScrapes.stream()
+                        .anyMatch(node -> target.get("instance").startsWith(node + ":")));
       }
     }
   }
@@ -62,6 +64,11 @@ public record Trial(
   }
 
   Trial lasting(Duration duration) {
-    return new Trial(Experiment.variant(scenario, scenario.timeline(), duration, scenario.workloads()), seed, isHeldOut, fault, event);
+    return new Trial(
+        Experiment.variant(scenario, scenario.timeline(), duration, scenario.workloads()),
+        seed,
+        isHeldOut,
+        fault,
+        event);
   }
 }

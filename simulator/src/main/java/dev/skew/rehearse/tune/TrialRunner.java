@@ -1,22 +1,23 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.drill.DrillWatch;
-import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.VitalSigns;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunCoverage;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.simulation.VitalSigns;
 import dev.skew.rehearse.tune.Outcome.Presence;
+import dev.skew.world.fault.FaultEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** Simulates a trial and evaluates rule books on its telemetry. Thread-safe. */
 record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
 
@@ -28,8 +29,11 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
   /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
   Outcome run(Trial trial) {
     Outcome outcome = simulate(trial);
-    long extension = trial.event().isPresent() && outcome.defect().isEmpty() ? extensionMillis(outcome) : 0;
-    return extension == 0 ? outcome : simulate(trial.lasting(trial.scenario().duration().plusMillis(extension)));
+    long extension =
+        trial.event().isPresent() && outcome.defect().isEmpty() ? extensionMillis(outcome) : 0;
+    return extension == 0
+        ? outcome
+        : simulate(trial.lasting(trial.scenario().duration().plusMillis(extension)));
   }
 
   private long extensionMillis(Outcome outcome) {
@@ -61,9 +65,19 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
         isWhole,
         watch.presences(),
         books.stream()
-            .map(book -> book.evaluate(new RuleEvaluator.Input(monitoring.hindsight(), series, start, event, start + lasted)))
+            .map(
+                book ->
+                    book.evaluate(
+                        new RuleEvaluator.Input(
+                            monitoring.hindsight(), series, start, event, start + lasted)))
             .toList(),
-        trial.event().flatMap(each -> isWhole ? watch.defect(each, nanos) : Optional.of("an invariant was violated")));
+        trial
+            .event()
+            .flatMap(
+                each ->
+                    isWhole
+                        ? watch.defect(each, nanos)
+                        : Optional.of("an invariant was violated")));
   }
 
   /** Adds ground truth to monitoring: when faults were present, and whether an event was benign. */
@@ -112,7 +126,9 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
               each ->
                   new Presence(
                       each.beganNanos() / SimTime.MILLISECOND,
-                      each.isResolved() ? each.resolvedNanos() / SimTime.MILLISECOND : Long.MAX_VALUE))
+                      each.isResolved()
+                          ? each.resolvedNanos() / SimTime.MILLISECOND
+                          : Long.MAX_VALUE))
           .toList();
     }
 

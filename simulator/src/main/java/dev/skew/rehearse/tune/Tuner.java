@@ -1,25 +1,26 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import java.util.stream.Stream;
-import java.util.stream.LongStream;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.time.Duration;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.simulation.RunCoverage;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.Tuning.Seeds;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
 /**
  * Drives a tuning: it hands out batches of runs, collects their outcomes and produces the result.
  * The caller decides how many runs execute in parallel; only {@link #run} is thread-safe.
@@ -49,23 +50,42 @@ public final class Tuner {
       Function<Rule.Alerting, Optional<String>> untested) {
 
     public static Setup of(RuleBook book, List<Experiment> experiments, Seeds seeds) {
-      return new Setup(book, List.copyOf(experiments), seeds, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), rule -> Optional.empty());
+      return new Setup(
+          book,
+          List.copyOf(experiments),
+          seeds,
+          Optional.empty(),
+          Optional.empty(),
+          Map.of(),
+          Optional.empty(),
+          rule -> Optional.empty());
     }
 
     public Setup against(RuleBook other) {
-      return new Setup(book, experiments, seeds, Optional.of(other), quiet, rates, history, untested);
+      return new Setup(
+          book, experiments, seeds, Optional.of(other), quiet, rates, history, untested);
     }
 
     public Setup quietSeeds(long first, long last) {
-      return new Setup(book, experiments, seeds, old, Optional.of(Seeds.of(first, last)), rates, history, untested);
+      return new Setup(
+          book,
+          experiments,
+          seeds,
+          old,
+          Optional.of(Seeds.of(first, last)),
+          rates,
+          history,
+          untested);
     }
 
     public Setup rates(Map<String, Double> overrides) {
-      return new Setup(book, experiments, seeds, old, quiet, RoutineRates.checked(overrides), history, untested);
+      return new Setup(
+          book, experiments, seeds, old, quiet, RoutineRates.checked(overrides), history, untested);
     }
 
     public Setup history(History evidence) {
-      return new Setup(book, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested);
+      return new Setup(
+          book, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested);
     }
 
     public Setup untested(Function<Rule.Alerting, Optional<String>> reason) {
@@ -90,9 +110,14 @@ public final class Tuner {
   public Tuner(SimulationRunner simulation, Setup setup) {
     this.setup = setup;
     validate(simulation);
-    List<RuleGroup> builtIn = setup.experiments.isEmpty() ? List.of() : setup.experiments.get(0).scenario().builtInRules();
+    List<RuleGroup> builtIn =
+        setup.experiments.isEmpty()
+            ? List.of()
+            : setup.experiments.get(0).scenario().builtInRules();
     books.add(RuleEvaluator.of(setup.book, true, setup.untested));
-    books.add(RuleEvaluator.of(RuleBook.of(builtIn, setup.book.routing()), false, rule -> Optional.empty()));
+    books.add(
+        RuleEvaluator.of(
+            RuleBook.of(builtIn, setup.book.routing()), false, rule -> Optional.empty()));
     setup.old.ifPresent(old -> books.add(RuleEvaluator.of(old, false, setup.untested)));
     this.runner = new TrialRunner(simulation, List.copyOf(books));
     Seeds seeds = setup.seeds;
@@ -117,17 +142,21 @@ public final class Tuner {
     }
     if (Stream.concat(Stream.of(setup.seeds), setup.quiet.stream())
         .anyMatch(each -> Long.compareUnsigned(each.last() - each.first(), MAX_SEEDS) >= 0)) {
-      throw new IllegalArgumentException("a seed range is limited to %,d seeds".formatted(MAX_SEEDS));
+      throw new IllegalArgumentException(
+          "a seed range is limited to %,d seeds".formatted(MAX_SEEDS));
     }
     for (Experiment each : setup.experiments) {
       if (each.faults().isEmpty()) {
-        throw new IllegalArgumentException(each.scenario().name() + ": no faults to detect; add a fault to the timeline");
+        throw new IllegalArgumentException(
+            each.scenario().name() + ": no faults to detect; add a fault to the timeline");
       }
     }
-    long testable = setup.book.alerts().size() > MAX_TESTABLE_ALERTS ? testableAlerts(simulation) : 0;
+    long testable =
+        setup.book.alerts().size() > MAX_TESTABLE_ALERTS ? testableAlerts(simulation) : 0;
     if (testable > MAX_TESTABLE_ALERTS) {
       throw new IllegalArgumentException(
-          "%,d alerting rules that can be exercised exceed the limit of %d; split the files".formatted(testable, MAX_TESTABLE_ALERTS));
+          "%,d alerting rules that can be exercised exceed the limit of %d; split the files"
+              .formatted(testable, MAX_TESTABLE_ALERTS));
     }
   }
 
@@ -170,13 +199,20 @@ public final class Tuner {
     Seeds seeds = setup.seeds;
     List<Trial> trials = new ArrayList<>();
     for (Experiment experiment : setup.experiments) {
-      List<Outcome> own = outcomes.stream().filter(each -> each.scenario().equals(experiment.scenario().name())).toList();
+      List<Outcome> own =
+          outcomes.stream()
+              .filter(each -> each.scenario().equals(experiment.scenario().name()))
+              .toList();
       List<Candidates> testable =
-          RuleRuns.ofUser(books, own).stream().filter(RuleRuns::isEvaluated).map(RuleRuns::candidates).toList();
+          RuleRuns.ofUser(books, own).stream()
+              .filter(RuleRuns::isEvaluated)
+              .map(RuleRuns::candidates)
+              .toList();
       RoutineRuns routine = new RoutineRuns(experiment, setup.rates, testable);
       trials.addAll(routine.trials(seeds.first(), seeds.lastOfChoice(), false));
       trials.addAll(routine.trials(seeds.lastOfChoice() + 1, seeds.last(), true));
-      setup.quiet
+      setup
+          .quiet
           .filter(quiet -> quiet.first() > seeds.last() || quiet.last() < seeds.first())
           .ifPresent(quiet -> trials.addAll(routine.trials(quiet.first(), quiet.last(), true)));
     }
@@ -205,7 +241,11 @@ public final class Tuner {
 
   /** The result, after the last run. */
   public Tuning tuning() {
-    String name = setup.experiments.stream().map(each -> each.scenario().name()).collect(Collectors.joining(", "));
-    return new Study(books, Stream.concat(outcomes.stream(), history.stream()).toList()).tuning(name, setup.seeds);
+    String name =
+        setup.experiments.stream()
+            .map(each -> each.scenario().name())
+            .collect(Collectors.joining(", "));
+    return new Study(books, Stream.concat(outcomes.stream(), history.stream()).toList())
+        .tuning(name, setup.seeds);
   }
 }

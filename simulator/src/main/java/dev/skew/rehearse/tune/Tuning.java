@@ -1,7 +1,7 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.ledger.Estimate;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,10 @@ public record Tuning(
     Score told,
     Map<String, Score> receivers,
     Optional<Comparison> against,
-    List<Mistake> mistakes, Score paged, List<Routine> baseline, List<String> notes) {
+    List<Mistake> mistakes,
+    Score paged,
+    List<Routine> baseline,
+    List<String> notes) {
 
   /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */
   public record Routine(String scenario, String event, double perWeek, int runs) {}
@@ -55,7 +58,9 @@ public record Tuning(
 
   /** Faults that the rules miss more often than not, and for which there is no other rule. */
   public List<NamedFault> missed() {
-    return undetected(whole, rules).stream().filter(fault -> !additions.containsKey(fault)).toList();
+    return undetected(whole, rules).stream()
+        .filter(fault -> !additions.containsKey(fault))
+        .toList();
   }
 
   /** Faults that the rules miss more often than not, even with the recommended settings. */
@@ -101,7 +106,11 @@ public record Tuning(
       Score score,
       Optional<Silence> silence,
       Choice choice,
-      Optional<Advice> advice, List<Bound> bounds, List<String> notes, Delivery delivery, List<String> gaps) {
+      Optional<Advice> advice,
+      List<Bound> bounds,
+      List<String> notes,
+      Delivery delivery,
+      List<String> gaps) {
 
     /** Whether it fires by design. It then counts neither as a detection nor as noise. */
     public boolean isHeartbeat() {
@@ -117,11 +126,7 @@ public record Tuning(
    * @param untilMillis when it was over, or the run
    * @param alarms rules that fired for nothing
    */
-  public record Mistake(
-Trial trial,
-      long fromMillis,
-      long untilMillis,
-      List<String> alarms) {
+  public record Mistake(Trial trial, long fromMillis, long untilMillis, List<String> alarms) {
 
     public long seed() {
       return trial.seed();

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.observe.alert.Rule;
+
 /**
  * A rule with another threshold, another {@code for}, or as it stands in its file.
  *

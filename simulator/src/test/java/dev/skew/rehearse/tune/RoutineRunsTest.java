@@ -1,28 +1,25 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import static dev.skew.rehearse.tune.Tunings.book;
+import static dev.skew.rehearse.tune.Tunings.etcd;
+import static dev.skew.rehearse.tune.Tunings.fired;
+import static dev.skew.rehearse.tune.Tunings.parse;
+import static dev.skew.rehearse.tune.Tunings.scenario;
+import static dev.skew.rehearse.tune.Tunings.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.world.fault.FaultEvent;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static dev.skew.rehearse.tune.Tunings.book;
-import static dev.skew.rehearse.tune.Tunings.etcd;
-import static dev.skew.rehearse.tune.Tunings.fired;
-import static dev.skew.rehearse.tune.Tunings.parse;
-import static dev.skew.rehearse.tune.Tunings.read;
-import static dev.skew.rehearse.tune.Tunings.recommended;
-import static dev.skew.rehearse.tune.Tunings.scenario;
-import static dev.skew.rehearse.tune.Tunings.setup;
-import static dev.skew.rehearse.tune.Tunings.text;
-import static dev.skew.rehearse.tune.Tunings.tune;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RoutineRunsTest {
 
@@ -47,8 +44,17 @@ class RoutineRunsTest {
   void oneSeedCoversEveryEventAtItsConfiguredRate() {
     List<Trial> trials = trials(parse(MIXED), "deploy=9");
 
-    assertThat(trials.stream().map(each -> each.label() + "=" + each.event().orElseThrow().perWeek()).distinct())
-        .containsExactly("rolling-restart=1.0", "deploy=9.0", "leader-transfer=2.0", "pause=3.0", "missed-scrape=7.0", "traffic-swing=14.0");
+    assertThat(
+            trials.stream()
+                .map(each -> each.label() + "=" + each.event().orElseThrow().perWeek())
+                .distinct())
+        .containsExactly(
+            "rolling-restart=1.0",
+            "deploy=9.0",
+            "leader-transfer=2.0",
+            "pause=3.0",
+            "missed-scrape=7.0",
+            "traffic-swing=14.0");
     assertThat(trials).allMatch(each -> each.scenario().workloads().get(0).stop() == null);
     assertThat(trials(parse(MIXED), "off")).isEmpty();
   }
@@ -60,12 +66,19 @@ class RoutineRunsTest {
         new RunListener() {
           @Override
           public Optional<TraceListener> traceListener() {
-            return Optional.of((at, event) -> { if (event instanceof FaultEvent fault) { events.add(fault); } });
+            return Optional.of(
+                (at, event) -> {
+                  if (event instanceof FaultEvent fault) {
+                    events.add(fault);
+                  }
+                });
           }
         };
 
     for (Trial trial : trials(parse(MIXED), "missed-scrape=0")) {
-      assertThat(new Simulation().run(trial.request(), listener).virtualNanos()).as(trial.label()).isEqualTo(trial.scenario().duration().toNanos());
+      assertThat(new Simulation().run(trial.request(), listener).virtualNanos())
+          .as(trial.label())
+          .isEqualTo(trial.scenario().duration().toNanos());
     }
 
     assertThat(events).isNotEmpty().noneMatch(FaultEvent.Refused.class::isInstance);
@@ -73,10 +86,17 @@ class RoutineRunsTest {
 
   @Test
   void aRollingRestartTakesDownEveryMemberAndKeepsTheQuorum() {
-    RuleBook book = book("{alert: Down, expr: 'min_over_time(up{job=\"etcd\"}[1h]) == 0'}", "{alert: NoQuorum, expr: 'count(up{job=\"etcd\"} == 0) > 2'}");
+    RuleBook book =
+        book(
+            "{alert: Down, expr: 'min_over_time(up{job=\"etcd\"}[1h]) == 0'}",
+            "{alert: NoQuorum, expr: 'count(up{job=\"etcd\"} == 0) > 2'}");
 
-    for (Trial trial : trials(parse(text("outage.yaml").replace("count: 3", "count: 5")), "off,rolling-restart=1")) {
-      assertThat(fired(book.groups().get(0).rules(), 15_000, trial.scenario(), trial.seed())).hasSize(5).containsOnly("Down");
+    for (Trial trial :
+        trials(
+            parse(text("outage.yaml").replace("count: 3", "count: 5")), "off,rolling-restart=1")) {
+      assertThat(fired(book.groups().get(0).rules(), 15_000, trial.scenario(), trial.seed()))
+          .hasSize(5)
+          .containsOnly("Down");
     }
   }
 
@@ -89,16 +109,24 @@ class RoutineRunsTest {
             "{id: pause, benign: true, at: 3m, for: 1s, fault: chaos node pause --nodes 1}",
             "{benign: true, perWeek: 5, at: 4m, fault: chaos node restart --nodes 1}");
 
-    assertThat(trials(scenario, "off")).extracting(Trial::label).containsExactly("a+b", "timeline-pause", "timeline-4");
+    assertThat(trials(scenario, "off"))
+        .extracting(Trial::label)
+        .containsExactly("a+b", "timeline-pause", "timeline-4");
   }
 
   @ParameterizedTest
-  @CsvSource({"reboot=1, unknown routine event", "pause=-1, invalid rate", "'', invalid rate", "pause=99999, between 0 and"})
+  @CsvSource({
+    "reboot=1, unknown routine event",
+    "pause=-1, invalid rate",
+    "'', invalid rate",
+    "pause=99999, between 0 and"
+  })
   void invalidRatesAreRejected(String text, String message) {
     assertThatThrownBy(() -> RoutineRates.parse(text)).hasMessageContaining(message);
   }
 
   private static List<Trial> trials(Scenario scenario, String rates) {
-    return new RoutineRuns(Experiment.byClass(scenario), RoutineRates.parse(rates), List.of()).trials(1, 1, false);
+    return new RoutineRuns(Experiment.byClass(scenario), RoutineRates.parse(rates), List.of())
+        .trials(1, 1, false);
   }
 }

@@ -1,13 +1,12 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.observe.lint.RuleCoverage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.tune.Outcome.Heard;
 import dev.skew.rehearse.tune.Outcome.Presence;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,7 @@ class ScoreTest {
 
   @Test
   void whatIsNeverFoundIsTheSlowest() {
-    Score score =
-        score(run(1, alarm(90_000, FOR_EVER)), run(2), run(3, alarm(70_000, 80_000)));
+    Score score = score(run(1, alarm(90_000, FOR_EVER)), run(2), run(3, alarm(70_000, 80_000)));
 
     assertThat(score.found()).containsOnlyKeys(NamedFault.of(FaultClass.CRASH));
     Score.Found found = score.found().values().iterator().next();
@@ -59,13 +57,17 @@ class ScoreTest {
   }
 
   private static Score score(Outcome... outcomes) {
-    return Score.of(List.of(outcomes), List.of(each -> each.heard().get(0).rules().get(0).alarms()));
+    return Score.of(
+        List.of(outcomes), List.of(each -> each.heard().get(0).rules().get(0).alarms()));
   }
 
   /** Five minutes with a fault in the second of them. */
   private static Outcome run(long seed, Alarm... alarms) {
     return outcome(
-        seed, Optional.of(NamedFault.of(FaultClass.CRASH)), List.of(new Presence(60_000, 120_000)), alarms);
+        seed,
+        Optional.of(NamedFault.of(FaultClass.CRASH)),
+        List.of(new Presence(60_000, 120_000)),
+        alarms);
   }
 
   private static Outcome quiet(long seed, Alarm... alarms) {
@@ -74,9 +76,24 @@ class ScoreTest {
 
   private static Outcome outcome(
       long seed, Optional<NamedFault> fault, List<Presence> presences, Alarm... alarms) {
-    Observation seen = new Observation(new RuleCoverage(true, false, List.of()), 300_000, List.of(alarms), List.of(), List.of(), Reading.NONE, List.of(), List.of());
+    Observation seen =
+        new Observation(
+            new RuleCoverage(true, false, List.of()),
+            300_000,
+            List.of(alarms),
+            List.of(),
+            List.of(),
+            Reading.NONE,
+            List.of(),
+            List.of());
     Trial trial = new Trial(Tunings.scenario("outage.yaml"), seed, false, fault, Optional.empty());
-    return new Outcome(Optional.of(trial), 300_000, true, presences, List.of(new Heard(List.of(seen), List.of())), Optional.empty());
+    return new Outcome(
+        Optional.of(trial),
+        300_000,
+        true,
+        presences,
+        List.of(new Heard(List.of(seen), List.of())),
+        Optional.empty());
   }
 
   private static Alarm alarm(long fromMillis, long untilMillis) {

@@ -1,31 +1,6 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.Collections;
-import java.util.function.Function;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.pager.Routing;
-import dev.skew.observe.pager.Undelivered;
-import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.TimeSeriesStore;
-import dev.skew.rehearse.drill.FaultClass;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.rehearse.backtest.TimeRanges;
-import dev.skew.rehearse.backtest.EvaluationSettings;
-import dev.skew.rehearse.backtest.MemoryLimit;
-import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Tuning.OfRule;
-import dev.skew.rehearse.tune.Tuning.Routine;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 import static dev.skew.rehearse.tune.Tunings.book;
-import static dev.skew.rehearse.tune.Tunings.etcd;
 import static dev.skew.rehearse.tune.Tunings.fired;
 import static dev.skew.rehearse.tune.Tunings.parse;
 import static dev.skew.rehearse.tune.Tunings.read;
@@ -34,6 +9,31 @@ import static dev.skew.rehearse.tune.Tunings.scenario;
 import static dev.skew.rehearse.tune.Tunings.setup;
 import static dev.skew.rehearse.tune.Tunings.text;
 import static dev.skew.rehearse.tune.Tunings.tune;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.backtest.EvaluationSettings;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.rehearse.backtest.TimeRange;
+import dev.skew.rehearse.backtest.TimeRanges;
+import dev.skew.rehearse.drill.FaultClass;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.tune.Tuning.OfRule;
+import dev.skew.rehearse.tune.Tuning.Routine;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StudyTest {
 
@@ -50,10 +50,15 @@ class StudyTest {
 
     OfRule rule = tuning.rules().get(0);
     assertThat(recommended(rule).forMillis()).isEqualTo(180_000);
-    assertThat(rule.advice().orElseThrow().bounds()).extracting(Bound::event).containsExactly("rolling-restart");
-    assertThat(tuning.baseline()).extracting(Routine::event).containsExactly("rolling-restart", "leader-transfer", "pause", "missed-scrape");
+    assertThat(rule.advice().orElseThrow().bounds())
+        .extracting(Bound::event)
+        .containsExactly("rolling-restart");
+    assertThat(tuning.baseline())
+        .extracting(Routine::event)
+        .containsExactly("rolling-restart", "leader-transfer", "pause", "missed-scrape");
     assertThat(tuning.paged().times(CRASH)).isEqualTo(4);
-    assertThat(fired(List.of(recommended(rule)), 15_000, scenario("routine-restart.yaml"), 99)).isEmpty();
+    assertThat(fired(List.of(recommended(rule)), 15_000, scenario("routine-restart.yaml"), 99))
+        .isEmpty();
   }
 
   @Test
@@ -67,7 +72,8 @@ class StudyTest {
 
   @Test
   void aBenignEntryIsNoMissedFaultAndBoundsFor() {
-    Scenario marked = parse(text("outage-and-restart.yaml").replace("comment:", "benign: true, comment:"));
+    Scenario marked =
+        parse(text("outage-and-restart.yaml").replace("comment:", "benign: true, comment:"));
 
     Tuning tuning = tune(setup(HOLD, marked, 4), "off");
 
@@ -79,7 +85,10 @@ class StudyTest {
 
   @Test
   void aCriticalRuleThatIsNotTestedStays() {
-    Tuning tuning = tune(setup(read(text("tiers.rules.yml"), Routing.usual()), scenario("slow-disk.yaml"), 4), RESTARTS);
+    Tuning tuning =
+        tune(
+            setup(read(text("tiers.rules.yml"), Routing.usual()), scenario("slow-disk.yaml"), 4),
+            RESTARTS);
 
     assertThat(tuning.rules().get(1).silence().orElseThrow().isTested()).isFalse();
     assertThat(tuning.rules()).allMatch(rule -> rule.advice().isEmpty());
@@ -89,14 +98,17 @@ class StudyTest {
 
   @ParameterizedTest
   @CsvSource({"dropped, NO_INTEGRATION", "muted, MUTED"})
-  void anUndeliveredAlertNotifiesNobody(String file, Undelivered.Cause cause) throws BadFileException {
+  void anUndeliveredAlertNotifiesNobody(String file, Undelivered.Cause cause)
+      throws BadFileException {
     Routing routing = Routing.read(file, text(file + ".alertmanager.yml"));
 
     Tuning tuning = tune(setup(RuleBook.of(HOLD.groups(), routing), OUTAGE, 2), "off");
 
     assertThat(tuning.whole().times(CRASH)).isEqualTo(2);
     assertThat(tuning.told().times(CRASH)).isZero();
-    assertThat(tuning.rules().get(0).delivery().problems()).extracting(Undelivered::cause).containsExactly(cause);
+    assertThat(tuning.rules().get(0).delivery().problems())
+        .extracting(Undelivered::cause)
+        .containsExactly(cause);
   }
 
   @Test
@@ -110,26 +122,42 @@ class StudyTest {
 
     // Two rolling restarts a week, of three members each.
     assertThat(tuning.rules().get(0).score().falseAlarmsPerWeek().value()).isEqualTo(6);
-    assertThat(tuning.rules()).extracting(rule -> recommended(rule).forMillis()).containsExactly(180_000L, 300_000L);
+    assertThat(tuning.rules())
+        .extracting(rule -> recommended(rule).forMillis())
+        .containsExactly(180_000L, 300_000L);
   }
 
   @Test
   void aThresholdIsTightenedToAMarginAboveTheBenignPeak() {
     Scenario scenario =
-        parse(text("slow-disk.yaml") + "  - {id: backup, benign: true, at: 1m, for: 2m, fault: chaos node disk --fault slow --latency 60ms --nodes etcd-1}\n");
+        parse(
+            text("slow-disk.yaml")
+                + "  - {id: backup, benign: true, at: 1m, for: 2m, fault: chaos node disk --fault slow --latency 60ms --nodes etcd-1}\n");
 
-    OfRule rule = tune(setup(book("{alert: Slow, expr: '" + FSYNC + " > 0.2', for: 1m}"), scenario, 6), "off").rules().get(0);
+    OfRule rule =
+        tune(setup(book("{alert: Slow, expr: '" + FSYNC + " > 0.2', for: 1m}"), scenario, 6), "off")
+            .rules()
+            .get(0);
 
-    assertThat(Threshold.in(recommended(rule).expression()).orElseThrow().value()).isBetween(0.09, 0.15);
+    assertThat(Threshold.in(recommended(rule).expression()).orElseThrow().value())
+        .isBetween(0.09, 0.15);
     assertThat(recommended(rule).forMillis()).isEqualTo(60_000);
-    assertThat(rule.advice().orElseThrow().bounds().get(0).text()).startsWith("threshold is bounded by backup: the value reached 0.06");
+    assertThat(rule.advice().orElseThrow().bounds().get(0).text())
+        .startsWith("threshold is bounded by backup: the value reached 0.06");
   }
 
   @Test
   void aRoutineRunLastsUntilAPendingAlertFires() {
-    RuleBook book = book("{alert: Elected, expr: 'changes(etcd_server_leader_changes_seen_total[1h]) > 0 and etcd_server_leader_changes_seen_total > 1', for: 15m}");
+    RuleBook book =
+        book(
+            "{alert: Elected, expr: 'changes(etcd_server_leader_changes_seen_total[1h]) > 0 and etcd_server_leader_changes_seen_total > 1', for: 15m}");
 
-    assertThat(tune(setup(book, OUTAGE, 2), "off,leader-transfer=3").whole().falseAlarmsPerWeek().value()).isEqualTo(3);
+    assertThat(
+            tune(setup(book, OUTAGE, 2), "off,leader-transfer=3")
+                .whole()
+                .falseAlarmsPerWeek()
+                .value())
+        .isEqualTo(3);
   }
 
   @Test
@@ -144,14 +172,25 @@ class StudyTest {
 
     assertThat(List.of(tuning.whole(), tuning.told())).allMatch(Score::isSilent);
     assertThat(tuning.rules().get(0).isHeartbeat()).isTrue();
-    assertThat(tuning.rules().get(1).silence().orElseThrow().missing()).containsExactly("up{job=\"api\"}");
-    assertThat(tuning.additions().values()).extracting(each -> each.rule().forMillis()).containsExactly(180_000L);
+    assertThat(tuning.rules().get(1).silence().orElseThrow().missing())
+        .containsExactly("up{job=\"api\"}");
+    assertThat(tuning.additions().values())
+        .extracting(each -> each.rule().forMillis())
+        .containsExactly(180_000L);
   }
 
   @Test
   void onlyRulesThatCanBeExercisedCountTowardTheLimit() {
     Function<String, Tuner> tuner =
-        metric -> new Tuner(new Simulation(), setup(book(Collections.nCopies(201, "{alert: A, expr: " + metric + " > 1}").toArray(String[]::new)), OUTAGE, 2));
+        metric ->
+            new Tuner(
+                new Simulation(),
+                setup(
+                    book(
+                        Collections.nCopies(201, "{alert: A, expr: " + metric + " > 1}")
+                            .toArray(String[]::new)),
+                    OUTAGE,
+                    2));
 
     assertThat(tuner.apply("kube_pods").runs()).isPositive();
     assertThatThrownBy(() -> tuner.apply("up")).hasMessageContaining("limit of 200");
@@ -173,7 +212,10 @@ class StudyTest {
     Tuning quiet = tune(setup(HOLD, OUTAGE, 2).history(excluded), "off");
 
     assertThat(noisy.paged().falseAlarmsPerWeek().value()).isCloseTo(28, within(0.5));
-    assertThat(noisy.rules().get(0).notes()).singleElement().asString().contains("would miss faults");
+    assertThat(noisy.rules().get(0).notes())
+        .singleElement()
+        .asString()
+        .contains("would miss faults");
     assertThat(quiet.whole().inVain()).isZero();
   }
 
@@ -185,6 +227,11 @@ class StudyTest {
       boolean isDown = at >= 2 * hour && at < 2 * hour + minutesDown * 60_000L;
       store.offer(Labels.of(Labels.NAME, "up", "job", "etcd", "instance", "a"), at, isDown ? 0 : 1);
     }
-    return History.ofDump("dump", store, new TimeRange(hour, 7 * hour), EvaluationSettings.DEFAULT, MemoryLimit.ofHeap());
+    return History.ofDump(
+        "dump",
+        store,
+        new TimeRange(hour, 7 * hour),
+        EvaluationSettings.DEFAULT,
+        MemoryLimit.ofHeap());
   }
 }

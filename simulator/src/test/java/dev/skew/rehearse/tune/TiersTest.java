@@ -1,12 +1,14 @@
 package dev.skew.rehearse.tune;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.tune.Tuning.Advice;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.skew.observe.alert.Rule;
-import dev.skew.rehearse.tune.Tuning.Advice;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class TiersTest {
 
   private static final Score NOTHING = Score.of(List.of(), List.of());
@@ -23,20 +25,32 @@ class TiersTest {
     "x == 0; 1m, y == 0; 9m, x == 0; 3m, y == 0; 3m, true, true",
   })
   void changesAreKeptOnlyIfTheTiersStayInOrder(
-      String warning, String critical, String newWarning, String newCritical, boolean warningChanges, boolean criticalChanges) {
+      String warning,
+      String critical,
+      String newWarning,
+      String newCritical,
+      boolean warningChanges,
+      boolean criticalChanges) {
     List<Optional<Advice>> chosen =
         Tiers.choose(
             List.of(rule("warning", warning), rule("critical", critical)),
             List.of(option("warning", newWarning), option("critical", newCritical)));
 
-    assertThat(chosen).extracting(Optional::isPresent).containsExactly(warningChanges, criticalChanges);
+    assertThat(chosen)
+        .extracting(Optional::isPresent)
+        .containsExactly(warningChanges, criticalChanges);
   }
 
   private static List<Advice> option(String severity, String setting) {
-    return List.of(new Advice(new Version(rule(severity, setting), 1), NOTHING, NOTHING, List.of()));
+    return List.of(
+        new Advice(new Version(rule(severity, setting), 1), NOTHING, NOTHING, List.of()));
   }
 
   private static Rule.Alerting rule(String severity, String setting) {
-    return Tunings.book("{alert: %s, labels: {severity: %s}, expr: %s}".formatted(severity, severity, setting.replace(";", ", for:"))).alerts().get(0);
+    return Tunings.book(
+            "{alert: %s, labels: {severity: %s}, expr: %s}"
+                .formatted(severity, severity, setting.replace(";", ", for:")))
+        .alerts()
+        .get(0);
   }
 }

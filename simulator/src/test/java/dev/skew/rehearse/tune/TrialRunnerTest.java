@@ -1,7 +1,5 @@
 package dev.skew.rehearse.tune;
 
-import java.util.ArrayList;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
@@ -16,7 +14,9 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TrialRunnerTest {
@@ -67,7 +67,8 @@ class TrialRunnerTest {
     Experiment experiment = Experiment.byClass(scenario());
     TrialRunner runner = new TrialRunner(new Simulation(), List.of());
 
-    List<Outcome> outcomes = experiment.trials(3, 4, false).stream().limit(2).map(runner::run).toList();
+    List<Outcome> outcomes =
+        experiment.trials(3, 4, false).stream().limit(2).map(runner::run).toList();
 
     assertThat(outcomes).extracting(each -> each.key().seed()).containsExactly(3L, 3L);
     assertThat(outcomes.get(0).fault()).contains(NamedFault.of(FaultClass.CLOCK));
@@ -80,7 +81,9 @@ class TrialRunnerTest {
 
   @Test
   void everyFaultRunsEvenWithOneSeed() throws ScenarioException {
-    assertThat(Experiment.byClass(scenario()).trials(2, 2, false)).extracting(Trial::label).containsExactly("partition", "clock-skew", "quiet");
+    assertThat(Experiment.byClass(scenario()).trials(2, 2, false))
+        .extracting(Trial::label)
+        .containsExactly("partition", "clock-skew", "quiet");
     assertThat(Experiment.byEntry(scenario()).trials(1, 3, false)).hasSize(9);
   }
 
@@ -89,18 +92,27 @@ class TrialRunnerTest {
     List<String> rules = new ArrayList<>();
     for (int hold : List.of(0, 15, 20, 30, 45, 60)) {
       for (int keep : List.of(0, 10, 15, 30, 40)) {
-        rules.add("{alert: A%d, expr: up == 0, for: %ds, keep_firing_for: %ds}".formatted(rules.size(), hold, keep));
+        rules.add(
+            "{alert: A%d, expr: up == 0, for: %ds, keep_firing_for: %ds}"
+                .formatted(rules.size(), hold, keep));
       }
     }
-    RuleEvaluator evaluator = RuleEvaluator.of(Tunings.book(rules.toArray(String[]::new)), true, rule -> Optional.empty());
-    Scenario flapping = Tunings.etcd("{at: 30s, every: 70s, until: 5m, for: 50s, fault: chaos node crash --nodes 1}");
+    RuleEvaluator evaluator =
+        RuleEvaluator.of(
+            Tunings.book(rules.toArray(String[]::new)), true, rule -> Optional.empty());
+    Scenario flapping =
+        Tunings.etcd(
+            "{at: 30s, every: 70s, until: 5m, for: 50s, fault: chaos node crash --nodes 1}");
 
-    Outcome outcome = new TrialRunner(new Simulation(), List.of(evaluator)).run(Experiment.byClass(flapping).trials(1, 1, false).get(0));
+    Outcome outcome =
+        new TrialRunner(new Simulation(), List.of(evaluator))
+            .run(Experiment.byClass(flapping).trials(1, 1, false).get(0));
 
     List<RuleRuns> all = RuleRuns.of(evaluator, 0, List.of(outcome));
     assertThat(all.get(0).in(outcome).alarms()).hasSizeGreaterThan(1);
     for (RuleRuns rule : all) {
-      assertThat(Episode.alarms(rule.in(outcome).episodes(0), rule.rule(), 15_000)).isEqualTo(rule.in(outcome).alarms());
+      assertThat(Episode.alarms(rule.in(outcome).episodes(0), rule.rule(), 15_000))
+          .isEqualTo(rule.in(outcome).alarms());
     }
   }
 

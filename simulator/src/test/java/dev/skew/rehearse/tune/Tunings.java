@@ -1,28 +1,29 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.Objects;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleReplay;
-import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.alert.AlertState;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.Tuning.Seeds;
 import dev.skew.rehearse.tune.Tuning.OfRule;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.tune.Tuning.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 
 /** Inputs and a driver for tests of the tuning engine. */
 final class Tunings {
@@ -43,7 +44,9 @@ final class Tunings {
 
   /** Three idle etcd members with the given timeline entries. */
   static Scenario etcd(String... timeline) {
-    return parse("{name: small, duration: 9m, topology: {nodes: [{role: etcd, count: 3}]}, timeline: [%s]}".formatted(String.join(",", timeline)));
+    return parse(
+        "{name: small, duration: 9m, topology: {nodes: [{role: etcd, count: 3}]}, timeline: [%s]}"
+            .formatted(String.join(",", timeline)));
   }
 
   static Scenario parse(String text) {
@@ -55,7 +58,9 @@ final class Tunings {
   }
 
   static RuleBook book(String... rules) {
-    return read("groups: [{name: g, interval: 15s, rules: [%s]}]".formatted(String.join(",", rules)), Routing.usual());
+    return read(
+        "groups: [{name: g, interval: 15s, rules: [%s]}]".formatted(String.join(",", rules)),
+        Routing.usual());
   }
 
   static RuleBook read(String text, Routing routing) {
@@ -93,7 +98,9 @@ final class Tunings {
     Monitoring monitoring = new Monitoring(request, List.of());
     long nanos = new Simulation().run(request, monitoring).virtualNanos();
     List<RuleGroup> groups = List.of(new RuleGroup("rules.yml", "g", intervalMillis, 0, 0, rules));
-    return RuleReplay.run(groups, monitoring.hindsight(), monitoring.millisAt(0), monitoring.millisAt(nanos)).stream()
+    return RuleReplay.run(
+            groups, monitoring.hindsight(), monitoring.millisAt(0), monitoring.millisAt(nanos))
+        .stream()
         .filter(each -> each.to() == AlertState.FIRING)
         .map(AlertTransition::alertName)
         .toList();
