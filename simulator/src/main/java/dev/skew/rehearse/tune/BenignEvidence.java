@@ -47,7 +47,7 @@ final class BenignEvidence {
     long millis = 0;
     boolean isUnfinished = false;
     for (Outcome outcome : benign) {
-      for (Episode each : runs.in(outcome).episodes(expression)) {
+      for (Episode each : runs.episodes(outcome, expression)) {
         if (each.millis() > millis) {
           millis = each.millis();
           event = outcome.sourceAt(each.fromMillis());
@@ -55,7 +55,7 @@ final class BenignEvidence {
       }
     }
     for (Outcome outcome : benign) {
-      for (Episode each : runs.in(outcome).episodes(expression)) {
+      for (Episode each : runs.episodes(outcome, expression)) {
         // A condition that flickers is true at the end of some runs; longer episodes bound it.
         isUnfinished |= each.isUnfinished() && MARGIN * each.millis() > millis;
       }
@@ -141,13 +141,16 @@ final class BenignEvidence {
     return sign() * (peak.get().value() - idleValue()) >= NEAR_THRESHOLD * way;
   }
 
-  /** Whether a routine event or history made the condition true for a fair part of {@code for}. */
+  /**
+   * Whether a routine event or history made the condition true for a fair part of {@code for}. A
+   * missed scrape alone says nothing about how long a target can be down.
+   */
   boolean isForApproached() {
     double near = NEAR_FOR * candidates.rule().forMillis();
-    return benign.stream()
+    return benign.stream().filter(outcome -> outcome.event().stream().allMatch(each -> each.missedScrapes().isEmpty()))
         .anyMatch(
             outcome ->
-                runs.in(outcome).episodes(candidates.own()).stream()
+                runs.episodes(outcome, candidates.own()).stream()
                     .anyMatch(
                         each ->
                             each.millis() >= near

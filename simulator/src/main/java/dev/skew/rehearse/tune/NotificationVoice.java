@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Scores the notifications that match a filter. Alerts that are sent together count once. */
-record NotificationVoice(Predicate<Woken> filter) implements Voice {
+record NotificationVoice(List<RuleRuns> rules, Predicate<Woken> filter) implements Voice {
 
   @Override
   public List<Alarm> in(Outcome outcome) {
@@ -24,15 +24,19 @@ record NotificationVoice(Predicate<Woken> filter) implements Voice {
             .and(page -> idle == null || !firesIn(idle, page)));
   }
 
-  private static boolean firesIn(Outcome idle, Woken page) {
-    return idle.heard().get(Study.TUNED).rules().get(page.rule()).alarms().stream()
+  private boolean firesIn(Outcome idle, Woken page) {
+    return rules.get(page.rule()).in(idle).alarms().stream()
         .anyMatch(each -> each.isOnAt(page.firedMillis()));
   }
 
-  private static List<Alarm> alarms(Outcome outcome, Predicate<Woken> counts) {
+  private boolean isStartup(Outcome outcome, Woken page) {
+    return outcome.trial().isPresent() && rules.get(page.rule()).alarms(outcome).stream().noneMatch(each -> each.isOnAt(page.firedMillis()));
+  }
+
+  private List<Alarm> alarms(Outcome outcome, Predicate<Woken> counts) {
     return Alarm.merged(
         outcome.heard().get(Study.TUNED).pages().stream()
-            .filter(counts)
+            .filter(counts).filter(page -> !isStartup(outcome, page))
             .map(page -> new Alarm(page.atMillis(), page.atMillis() + 1, page.activeMillis()))
             .toList());
   }

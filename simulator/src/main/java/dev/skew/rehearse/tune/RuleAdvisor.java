@@ -46,7 +46,7 @@ final class RuleAdvisor {
     this.silence =
         score.isSilent() || !runs.isSimulated() ? Optional.of(Silence.of(runs)) : Optional.empty();
     RuleRuns selection = runs.half(false);
-    boolean isVaried = !isHeartbeat() && runs.isEvaluated();
+    boolean isVaried = !isHeartbeat() && !readsAlerts() && runs.isEvaluated();
     for (Setting each : isVaried ? candidates.settings() : List.of(candidates.current())) {
       tried.put(each, new Tried(candidates.version(each), selection.score(each)));
     }
@@ -54,6 +54,11 @@ final class RuleAdvisor {
 
   private boolean isHeartbeat() {
     return Expressions.isHeartbeat(runs.rule());
+  }
+
+  /** A candidate would read the state of the original alert instead of its own. */
+  private boolean readsAlerts() {
+    return Expressions.metrics(runs.rule().expression()).stream().anyMatch(each -> each.startsWith("ALERTS"));
   }
 
   private boolean isNoisy() {
@@ -68,6 +73,13 @@ final class RuleAdvisor {
    */
   List<Advice> options(List<RuleAdvisor> all, List<Outcome> discarded) {
     if (isHeartbeat()) {
+      return List.of();
+    }
+    if (runs.outcomes().stream().anyMatch(each -> runs.alarms(each).size() < runs.in(each).alarms().size())) {
+      notes.add("fires while the simulated cluster starts, which is not counted");
+    }
+    if (readsAlerts() && runs.isEvaluated()) {
+      notes.add("not varied: it reads the state of alerts");
       return List.of();
     }
     List<RuleAdvisor> others = all.stream().filter(each -> each != this).toList();
@@ -135,7 +147,7 @@ final class RuleAdvisor {
   /** An average over a partly filled window gives an event too much weight; a count does not. */
   private boolean isWindowUnfilled() {
     return runs.outcomes().stream()
-            .filter(each -> !runs.in(each).alarms().isEmpty())
+            .filter(each -> !runs.alarms(each).isEmpty())
             .flatMap(each -> each.event().stream())
             .anyMatch(event -> event.fromMillis() < candidates.windowMillis())
         && candidates

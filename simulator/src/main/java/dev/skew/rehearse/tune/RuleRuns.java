@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 record RuleRuns(
     Candidates candidates, int book, int index, Optional<String> untested, List<Outcome> outcomes) {
 
+  private static final long STARTUP_MILLIS = 5 * 60_000;
+
   static List<RuleRuns> of(RuleEvaluator rules, int book, List<Outcome> outcomes) {
     return IntStream.range(0, rules.candidates().size())
         .mapToObj(
@@ -127,12 +129,45 @@ record RuleRuns(
     return Score.of(outcomes, List.of(voice(setting)));
   }
 
+  /**
+   * Whether a condition is an artifact of the simulated cluster's start, as with a low uptime or
+   * the first election. Counting it once per run would suggest hundreds of firings a week.
+   */
+  private boolean isStartup(Outcome outcome, long activeMillis, long untilMillis) {
+    Trial trial = outcome.trial().orElse(null);
+    if (trial == null || untilMillis > outcome.lastedMillis()) {
+      return false;
+    }
+    long started = trial.scenario().monitoring().longestScrapeInterval().multipliedBy(2).toMillis() + candidates.group().intervalMillis();
+    return activeMillis <= started
+        && untilMillis <= started + Math.max(STARTUP_MILLIS, candidates.windowMillis()) + rule().keepFiringForMillis()
+        && trial.scenario().timeline().stream().allMatch(each -> activeMillis < each.window().from().toMillis());
+  }
+
+  /** The alarms of the rule as written, without those of the cluster's start. */
+  List<Alarm> alarms(Outcome outcome) {
+    return afterStartup(outcome, in(outcome).alarms());
+  }
+
+  private List<Alarm> afterStartup(Outcome outcome, List<Alarm> alarms) {
+    return alarms.stream().filter(each -> !isStartup(outcome, each.activeMillis(), each.untilMillis())).toList();
+  }
+
+  List<Episode> episodes(Outcome outcome, int expression) {
+    return in(outcome).episodes(expression).stream().filter(each -> !isStartup(outcome, each.fromMillis(), each.untilMillis())).toList();
+  }
+
   private Voice voice(Candidates.Setting setting) {
     Rule.Alerting changed = candidates.version(setting).rule();
     boolean isCurrent = setting.equals(candidates.current());
     return new Voice() {
       @Override
       public List<Alarm> in(Outcome outcome) {
+        return afterStartup(outcome, includingStartup(outcome));
+      }
+
+      @Override
+      public List<Alarm> includingStartup(Outcome outcome) {
         Observation seen = RuleRuns.this.in(outcome);
         return isCurrent
             ? seen.alarms()

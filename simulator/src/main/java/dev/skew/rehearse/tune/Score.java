@@ -37,6 +37,11 @@ public record Score(
 
     List<Alarm> in(Outcome outcome);
 
+    /** The same with the alarms that the start of a simulated cluster causes. */
+    default List<Alarm> includingStartup(Outcome outcome) {
+      return in(outcome);
+    }
+
     /** For how long the run had the series to raise these alarms. */
     default long observedMillis(Outcome outcome) {
       return outcome.lastedMillis();
@@ -44,7 +49,7 @@ public record Score(
 
     /** The alarms that began during the fault and were not firing in the idle run of that seed. */
     default List<Alarm> causedIn(Outcome outcome, @Nullable Outcome idle) {
-      List<Alarm> anyway = idle == null ? List.of() : in(idle);
+      List<Alarm> anyway = idle == null ? List.of() : includingStartup(idle);
       return in(outcome).stream()
           .filter(alarm -> outcome.isSeenAt(alarm.fromMillis()))
           .filter(alarm -> anyway.stream().noneMatch(each -> each.isOnAt(alarm.fromMillis())))

@@ -42,6 +42,9 @@ public record Silence(boolean isTested, String reason, List<String> missing) {
               .orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
           coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList());
     }
+    if (faulty.stream().anyMatch(each -> !runs.in(each).alarms().isEmpty())) {
+      return new Silence(false, "fired only while the cluster started");
+    }
     return of(
         runs.rule(),
         faulty.stream().map(each -> runs.in(each).reading()).toList(),

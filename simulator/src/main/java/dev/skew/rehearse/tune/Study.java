@@ -202,10 +202,10 @@ final class Study {
         rules.stream()
             .filter(
                 each ->
-                    !each.in(outcome).alarms().isEmpty() && !Expressions.isHeartbeat(each.rule()))
+                    !each.alarms(outcome).isEmpty() && !Expressions.isHeartbeat(each.rule()))
             .toList();
     return fired.stream()
-        .flatMap(each -> each.in(outcome).alarms().stream())
+        .flatMap(each -> each.alarms(outcome).stream())
         .min(Comparator.comparingLong(Alarm::fromMillis))
         .map(
             first ->
@@ -245,6 +245,6 @@ final class Study {
   }
 
   private Score told(Predicate<Woken> filter) {
-    return Score.of(outcomes, List.of(new NotificationVoice(filter)));
+    return Score.of(outcomes, List.of(new NotificationVoice(rules, filter)));
   }
 }

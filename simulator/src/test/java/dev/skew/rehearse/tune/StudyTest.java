@@ -180,6 +180,17 @@ class StudyTest {
   }
 
   @Test
+  void theStartOfTheSimulatedClusterIsNoFalsePositive() {
+    RuleBook book = book("{alert: Restarted, expr: 'time() - process_start_time_seconds{job=\"etcd\"} < 90'}");
+
+    Tuning tuning = tune(setup(book, OUTAGE, 2), "off");
+
+    assertThat(tuning.rules().get(0).notes()).anyMatch(note -> note.contains("cluster starts"));
+    assertThat(tuning.whole().falseAlarmsPerWeek().value()).isZero();
+    assertThat(tuning.told().falseAlarmsPerWeek().value()).isZero();
+  }
+
+  @Test
   void onlyRulesThatCanBeExercisedCountTowardTheLimit() {
     Function<String, Tuner> tuner =
         metric ->
