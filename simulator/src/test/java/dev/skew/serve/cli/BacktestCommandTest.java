@@ -138,13 +138,26 @@ class BacktestCommandTest {
 
   @Test
   void aPartialResponseIsNotEvidenceOfSilence() throws IOException {
-    String values = IntStream.rangeClosed(-60, 60).mapToObj(minute -> "[" + (1_700_000_000 + 60 * minute) + ",\"1\"]").collect(Collectors.joining(","));
-    String body = """
+    String values =
+        IntStream.rangeClosed(-60, 60)
+            .mapToObj(minute -> "[" + (1_700_000_000 + 60 * minute) + ",\"1\"]")
+            .collect(Collectors.joining(","));
+    String body =
+        """
         {"status": "success", "warnings": ["store unavailable"], "data": {"resultType": "matrix",
          "result": [{"metric": {"__name__": "depth"}, "values": [%s]}]}}
-        """.formatted(values);
+        """
+            .formatted(values);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.reply(200, body))) {
-      Terminal.Answer answer = new Terminal(Wiring.runner()).watched().type("backtest", rules, "--prometheus=http://" + server.address(), "--from=1700000000", "--to=1700003600");
+      Terminal.Answer answer =
+          new Terminal(Wiring.runner())
+              .watched()
+              .type(
+                  "backtest",
+                  rules,
+                  "--prometheus=http://" + server.address(),
+                  "--from=1700000000",
+                  "--to=1700003600");
 
       assertThat(answer.exitCode()).isEqualTo(1);
       assertThat(answer.out()).contains("Possibly incomplete data", "4 not tested");

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares backtests with the ALERTS series of a Prometheus that evaluates the same rules. */
+@Tag("soak")
 class BacktestPrometheusTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ADDRESS =
@@ -108,7 +109,6 @@ class BacktestPrometheusTest {
   }
 
   @Test
-  @Tag("soak")
   void aPrivateCertificateNeedsItsCaFile() throws Exception {
     String certificate = folder.resolve("cert.pem").toString();
     String openssl =

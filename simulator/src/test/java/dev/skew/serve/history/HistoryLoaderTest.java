@@ -1,0 +1,138 @@
+package dev.skew.serve.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.telemetry.FloatText;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.backtest.Backtest;
+import dev.skew.rehearse.backtest.EvaluationSettings;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.rehearse.backtest.TimeRange;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Loads minutes 100 to 300 from a server that answers with the PromQL engine. */
+class HistoryLoaderTest {
+  private static final long MINUTE = 60_000;
+
+  private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+  private final PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
+  private MemoryLimit memory = MemoryLimit.ofHeap();
+
+  @Test
+  void aSeriesEndsEarlyOnlyWhereTheServerHasAMarker() throws Exception {
+    add("up", 0, 300, 1);
+    add("x", 110, 119, 1);
+    add("x", 120, 120, Samples.STALE);
+    add("x", 200, 209, 1);
+
+    assertThat(firings("x > 0")).containsExactly("110-120", "200-214");
+  }
+
+  @Test
+  void upTellsAnAbsentSeriesFromAServerOutage() throws Exception {
+    add("up", 0, 199, 1);
+    add("up", 250, 300, 1);
+    add("x", 0, 119, 1);
+    add("x", 150, 199, 1);
+    add("x", 250, 300, 1);
+
+    assertThat(firings("absent(x)")).containsExactly("124-150");
+  }
+
+  @Test
+  void windowsAndOffsetsReachBeforeTheRange() throws Exception {
+    add("x", 20, 20, 1);
+    add("x", 21, 300, 0);
+
+    assertThat(firings("max_over_time(x[1h] offset 30m) > 0")).containsExactly("100-110");
+  }
+
+  @Test
+  void theDownloadStopsAtTheMemoryLimit() {
+    add("x", 0, 300, 1);
+    memory = new MemoryLimit(100, 0);
+
+    assertThatThrownBy(() -> firings("x > 5"))
+        .hasMessageStartingWith("x: history exceeds the memory limit");
+  }
+
+  private void add(String name, int firstMinute, int lastMinute, double value) {
+    for (int minute = firstMinute; minute <= lastMinute; minute++) {
+      store.add(Labels.of(Labels.NAME, name), minute * MINUTE, value);
+    }
+  }
+
+  private List<String> firings(String expression) throws Exception {
+    String rules = "groups: [{name: g, rules: [{alert: A, expr: '" + expression + "'}]}]";
+    List<RuleGroup> groups = RuleFile.read("rules.yml", rules, RuleFile.Dialect.DEFAULT).groups();
+    try (ScriptedServer server = new ScriptedServer(this::answer)) {
+      HttpTransport transport =
+          new HttpTransport(
+              new Endpoint("http://" + server.address()), Duration.ofMinutes(1), null);
+      PrometheusClient client = new PrometheusClient(transport, 0, (millis, reason) -> {});
+      History history =
+          new HistoryLoader(client, EvaluationSettings.DEFAULT, memory, text -> {})
+              .load(groups, new TimeRange(100 * MINUTE, 300 * MINUTE));
+      return Backtest.run(history, groups, rule -> List.of()).results().get(0).firings().stream()
+          .map(each -> each.range().fromMillis() / MINUTE + "-" + each.range().toMillis() / MINUTE)
+          .toList();
+    }
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    // The parameters are query and time, or query, start, end and step.
+    List<String> values =
+        Stream.of(exchange.getRequestURI().getRawQuery().split("&", -1))
+            .map(each -> URLDecoder.decode(each.substring(each.indexOf('=') + 1), UTF_8))
+            .toList();
+    Expr query = engine.parse(values.get(0));
+    PromqlResult.Matrix matrix =
+        values.size() == 2
+            ? (PromqlResult.Matrix) engine.instant(query, store, millis(values.get(1)))
+            : engine.range(
+                query,
+                store,
+                millis(values.get(1)),
+                millis(values.get(2)),
+                Durations.parse(values.get(3)));
+    ObjectNode body = new ObjectMapper().createObjectNode().put("status", "success");
+    ArrayNode result = body.putObject("data").put("resultType", "matrix").putArray("result");
+    for (PromqlResult.Points series : matrix.series()) {
+      ArrayNode points =
+          result.addObject().putPOJO("metric", series.labels().toMap()).putArray("values");
+      for (int i = 0; i < series.samples().size(); i++) {
+        points
+            .addArray()
+            .add(series.samples().millisAt(i) / 1000.0)
+            .add(FloatText.plain(series.samples().valueAt(i)));
+      }
+    }
+    ScriptedServer.reply(200, body.toString()).handle(exchange);
+  }
+
+  private static long millis(String seconds) {
+    return Math.round(1000 * Double.parseDouble(seconds));
+  }
+}
