@@ -165,7 +165,7 @@ class SupervisionTest {
         .hasMessageContaining("/user/windowed")
         .rootCause()
         .hasMessageContaining("withLimit(3, 1 minute)")
-        .hasMessageContaining("the machine's clock")
+        .hasMessageContaining("the wall clock")
         .hasMessageContaining("withMaxRestarts and withResetBackoffAfter");
   }
 

@@ -125,10 +125,8 @@ class FaultGrammarTest {
         "chaos network partition | 0 | chaos network partition requires --nodes"
             + " NODES: target nodes: 40%, 2, etcd-0,etcd-1, leader, follower, followers,"
             + " minority, majority, all, role:store, region:eu-west",
-        "chaos network partition --nodes 1 --nodes 2 | 34 | --nodes is specified more"
-            + " than once",
-        "chaos network loss --probability 120% | 33 | --probability must be in [0%,"
-            + " 100%], got 120%",
+        "chaos network partition --nodes 1 --nodes 2 | 34 | --nodes is specified more than once",
+        "chaos network loss --probability 120% | 33 | --probability must be in [0%, 100%], got 120%",
         "chaos network loss --probability 10% --correlation 5% --burst 3 | 0 | chaos"
             + " network loss: correlation and burst are mutually exclusive",
         "chaos network heal --duration 5s | 19 | chaos network heal does not accept"
