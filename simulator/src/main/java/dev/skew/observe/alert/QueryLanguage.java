@@ -49,7 +49,13 @@ enum QueryLanguage {
       Pattern.compile(
           "\\b(histogram_(?:avg|stddev|stdvar|quantiles)|info|limitk|limit_ratio|step)\\s*\\(");
 
-  /** Errors that are mistakes in MetricsQL too. */
+  /** Duration arithmetic, and the range and fill modifiers of Prometheus 3. */
+  private static final Pattern EXPERIMENTAL =
+      Pattern.compile(
+          "\\[[\\s(]*+\\d[\\w.]*+\\s*+[-+*/%^]\\s*+[\\d(]"
+              + "|[\\w}\\]]\\s++(?:anchored|smoothed)\\b|\\bfill(?:_left|_right)?\\s*+\\(");
+
+  /** Errors that are mistakes in the other languages too. */
   private static final Pattern MISTAKE =
       Pattern.compile(
           "unclosed|unterminated|end of input|unexpected right|unknown function|<op:[<>=]|\"=\"");
@@ -99,11 +105,14 @@ enum QueryLanguage {
 
   private void requireSupported(String code, String error) {
     QueryLanguage language = bySyntax(code);
-    if (language == LOGQL) {
+    if (language == LOGQL || (this == LOGQL && error.contains("between scalars"))) {
       throw new UnsupportedRuleException("LogQL is not supported");
     }
     if (language == METRICSQL || (this == METRICSQL && !MISTAKE.matcher(error).find())) {
       throw new UnsupportedRuleException("MetricsQL is not supported (" + error + ")");
+    }
+    if (EXPERIMENTAL.matcher(code).find()) {
+      throw new UnsupportedRuleException("experimental PromQL syntax is not supported");
     }
     Matcher function = UNIMPLEMENTED.matcher(code);
     if (function.find()) {

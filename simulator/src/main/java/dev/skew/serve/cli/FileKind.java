@@ -61,7 +61,8 @@ enum FileKind {
   }
 
   private static FileKind byKeys(Set<String> keys, String text) {
-    if (keys.contains("rule_files") && Collections.disjoint(keys, PROMETHEUS_KEYS)) {
+    if ((keys.contains("rule_files") && Collections.disjoint(keys, PROMETHEUS_KEYS))
+        || (keys.contains("tests") && text.contains("promql_expr_test"))) {
       return RULE_TESTS;
     }
     if (keys.contains("decision")) {

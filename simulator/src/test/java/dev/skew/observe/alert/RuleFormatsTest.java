@@ -91,6 +91,7 @@ class RuleFormatsTest {
         "free < 2GiB",
         "sum(rate({app=\"a\"} |= \"error\" [5m]))",
         "count_over_time({app=\"a\"} != \"ok\" [5m])",
+        "rate(a[1m * 2])",
         "histogram_avg(rate(a[5m]))"
       })
   void otherDialectIsSkippedByName(String expression) throws Exception {

@@ -87,7 +87,8 @@ class BetterFileTest {
             NOTHING);
 
     String better =
-        BetterFile.of("r.yml", text, tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)));
+        BetterFile.of(
+            "r.yml", text, tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)));
 
     assertThat(better).startsWith(text);
     assertThat(read(better).groups().get(1).rules())
@@ -112,7 +113,11 @@ class BetterFileTest {
               NOTHING,
               Optional.empty(),
               Choice.of(List.of(new Tried(new Version(present, 0), NOTHING)), Optional.empty()),
-              Optional.of(new Advice(version, NOTHING, NOTHING, List.of())), List.of(), List.of(), new Tuning.Delivery(NOTHING, NOTHING, List.of()), List.of()));
+              Optional.of(new Advice(version, NOTHING, NOTHING, List.of())),
+              List.of(),
+              List.of(),
+              new Tuning.Delivery(NOTHING, NOTHING, List.of()),
+              List.of()));
     }
     return BetterFile.of("r.yml", text, tuning(rules, Map.of()));
   }
@@ -135,6 +140,9 @@ class BetterFileTest {
         NOTHING,
         Map.of(),
         Optional.empty(),
-        List.of(), NOTHING, List.of(), List.of());
+        List.of(),
+        NOTHING,
+        List.of(),
+        List.of());
   }
 }
