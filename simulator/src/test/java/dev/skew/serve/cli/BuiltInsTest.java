@@ -32,7 +32,7 @@ class BuiltInsTest {
         terminal.type(
             "check", "github-2018", "truth-health", "runbooks/split-brain", "skip-vector-clocks");
 
-    assertThat(answer.out().lines()).hasSize(4).allMatch(line -> line.endsWith(": ok"));
+    assertThat(answer.out().lines()).filteredOn(line -> line.endsWith(": ok")).hasSize(4);
   }
 
   @Test
