@@ -22,6 +22,8 @@ final class BenignEvidence {
   /** The fraction of {@code for} that counts as near. */
   private static final double NEAR_FOR = 0.1;
 
+  private static final long SHORT_GAP_MILLIS = 30_000;
+
   /** The longest time for which a condition was true, and whether any run ended while it was. */
   private record Longest(String event, long millis, boolean isUnfinished) {}
 
@@ -47,7 +49,7 @@ final class BenignEvidence {
     long millis = 0;
     boolean isUnfinished = false;
     for (Outcome outcome : benign) {
-      for (Episode each : runs.episodes(outcome, expression)) {
+      for (Episode each : episodes(outcome, expression)) {
         if (each.millis() > millis) {
           millis = each.millis();
           event = outcome.sourceAt(each.fromMillis());
@@ -55,12 +57,25 @@ final class BenignEvidence {
       }
     }
     for (Outcome outcome : benign) {
-      for (Episode each : runs.episodes(outcome, expression)) {
+      for (Episode each : episodes(outcome, expression)) {
         // A condition that flickers is true at the end of some runs; longer episodes bound it.
         isUnfinished |= each.isUnfinished() && MARGIN * each.millis() > millis;
       }
     }
     return new Longest(event, millis, isUnfinished);
+  }
+
+  /**
+   * Whether a scrape or evaluation falls into the short gap between two restarts is chance, so such
+   * a gap does not end an episode. A condition that flickers without any event is left as it is.
+   */
+  private List<Episode> episodes(Outcome outcome, int expression) {
+    List<Episode> episodes = runs.episodes(outcome, expression);
+    if (episodes.size() < 2 || outcome.event().isEmpty() || benign.stream().anyMatch(each -> each.isIdle() && !runs.episodes(each, expression).isEmpty())) {
+      return episodes;
+    }
+    long scrape = outcome.trial().orElseThrow().scenario().monitoring().longestScrapeInterval().toMillis();
+    return Episode.bridged(episodes, Math.max(SHORT_GAP_MILLIS, Math.max(scrape, candidates.group().intervalMillis())));
   }
 
   /** Idle runs come first, so that an event is named only if it went further. */

@@ -67,6 +67,22 @@ record Episode(Labels labels, long fromMillis, long untilMillis, boolean isUnfin
     return Alarm.merged(alarms);
   }
 
+  /** Joins the episodes of each label set across gaps of up to the given length. */
+  static List<Episode> bridged(List<Episode> episodes, long gapMillis) {
+    List<Episode> joined = new ArrayList<>();
+    Map<Labels, Integer> latest = new HashMap<>();
+    for (Episode each : episodes) {
+      Integer index = latest.get(each.labels);
+      if (index != null && each.fromMillis - joined.get(index).untilMillis <= gapMillis) {
+        joined.set(index, new Episode(each.labels, joined.get(index).fromMillis, each.untilMillis, each.isUnfinished));
+      } else {
+        latest.put(each.labels, joined.size());
+        joined.add(each);
+      }
+    }
+    return joined;
+  }
+
   private static long roundedUp(long millis, long intervalMillis) {
     return (millis + intervalMillis - 1) / intervalMillis * intervalMillis;
   }

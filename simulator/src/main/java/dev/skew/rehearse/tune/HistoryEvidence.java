@@ -54,7 +54,7 @@ final class HistoryEvidence {
   private Observation observe(Candidates rule) {
     RuleResult result = backtest.of(rule.rule()).filter(RuleResult::isEvidence).orElse(null);
     if (result == null) {
-      return Observation.untested(new RuleCoverage(false, false, List.of()));
+      return Observation.untested(new RuleCoverage(false, false, List.of()), notes("not", rule));
     }
     List<List<Episode>> episodes = new ArrayList<>();
     List<List<Episode>> incidents = new ArrayList<>();
@@ -79,7 +79,14 @@ final class HistoryEvidence {
         new Reading(
             rule.threshold().map(each -> worst(rule.rule(), each)).orElse(Double.NaN), 0, false),
         List.of(),
-        List.of());
+ notes("only partly", rule));
+  }
+
+  private List<String> notes(String extent, Candidates rule) {
+    return backtest.of(rule.rule()).stream()
+        .flatMap(result -> result.reasons().stream())
+        .map(reason -> extent + " tested on history: " + reason)
+        .toList();
   }
 
   private double worst(Rule.Alerting rule, Threshold threshold) {

@@ -12,7 +12,7 @@ import java.util.List;
  * @param episodes for each of its {@link Candidates#expressions}; empty if it was not evaluated
  * @param incidents the same during the known incidents of history; empty for a simulated run
  * @param deliveryProblems why a firing alert reached no receiver
- * @param deliveryWarnings routes of its alerts that are muted at other times
+ * @param notes caveats, such as a route that is muted at other times or a gap in history
  */
 record Observation(
     RuleCoverage coverage,
@@ -22,11 +22,11 @@ record Observation(
     List<List<Episode>> incidents,
     Reading reading,
     List<Undelivered> deliveryProblems,
-    List<String> deliveryWarnings) {
+    List<String> notes) {
 
-  static Observation untested(RuleCoverage coverage) {
+  static Observation untested(RuleCoverage coverage, List<String> notes) {
     return new Observation(
-        coverage, 0, List.of(), List.of(), List.of(), Reading.NONE, List.of(), List.of());
+        coverage, 0, List.of(), List.of(), List.of(), Reading.NONE, List.of(), notes);
   }
 
   boolean isEvaluated() {

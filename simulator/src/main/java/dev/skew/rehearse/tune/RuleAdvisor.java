@@ -28,6 +28,8 @@ final class RuleAdvisor {
   /** A smaller gain in time to detect does not justify a larger change. */
   private static final double MIN_GAIN_SECONDS = 45;
 
+  private static final double MIN_GAIN_RATIO = 0.2;
+
   private final RuleRuns runs;
   private final RuleRuns heldOut;
   private final Candidates candidates;
@@ -214,8 +216,8 @@ final class RuleAdvisor {
   }
 
   private static boolean isFaster(Score after, Score before, NamedFault fault) {
-    return after.usuallyDetects(fault)
-        && after.blindSeconds(fault) <= before.blindSeconds(fault) - MIN_GAIN_SECONDS;
+    double gain = before.blindSeconds(fault) - after.blindSeconds(fault);
+    return after.usuallyDetects(fault) && gain >= Math.max(MIN_GAIN_SECONDS, MIN_GAIN_RATIO * before.blindSeconds(fault));
   }
 
   private String obstacle(List<Setting> faster) {

@@ -92,7 +92,7 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
                   Reading.of(rule, transitions.get(i), input),
                   notifications.problems(i),
                   notifications.warnings(i))
-              : Observation.untested(coverage.get(i)));
+              : Observation.untested(coverage.get(i), List.of()));
     }
     return new Heard(observations, notifications.delivered());
   }

@@ -96,7 +96,7 @@ public record Silence(boolean isTested, String reason, List<String> missing) {
 
   private static boolean isNear(Threshold threshold, double value) {
     double distance = Math.abs(value - threshold.value());
-    return value != 0 && distance <= NEAR * Math.max(Math.abs(value), Math.abs(threshold.value()));
+    return value != 0 && distance < NEAR * Math.max(Math.abs(value), Math.abs(threshold.value()));
   }
 
   static String number(double value) {

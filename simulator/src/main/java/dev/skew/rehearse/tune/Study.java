@@ -1,5 +1,9 @@
 package dev.skew.rehearse.tune;
 
+import java.util.Collection;
+import java.util.stream.Stream;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.tune.Tuning.Addition;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.tune.Outcome.Presence;
 import dev.skew.rehearse.tune.Outcome.Woken;
@@ -57,9 +61,12 @@ final class Study {
     return RuleRuns.of(books.get(index), index, outcomes);
   }
 
-  Tuning tuning(String scenario, Seeds seeds) {
+  Tuning tuning(String scenario, Seeds seeds, Optional<History> history) {
     Score whole = Score.of(outcomes, RuleRuns.voices(rules));
     List<OfRule> results = results();
+    Map<NamedFault, Addition> additions = new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book).additionsFor(Tuning.undetected(whole, results));
+    List<String> notes = new ArrayList<>(notes(whole));
+    history.ifPresent(each -> notes.addAll(historyNotes(each, results, additions.values())));
     return new Tuning(
         scenario,
         seeds,
@@ -69,15 +76,14 @@ final class Study {
         whole,
         firstBy(results),
         results,
-        new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book)
-            .additionsFor(Tuning.undetected(whole, results)),
+additions,
         told(page -> true),
         receivers(),
         comparison(whole),
         mistakes(),
         told(Woken::isPaging),
         baseline(),
-        notes(whole));
+List.copyOf(notes));
   }
 
   private Optional<Comparison> comparison(Score whole) {
@@ -100,7 +106,7 @@ final class Study {
         advisor.note(
             "not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
       }
-      inFaultRuns(i, Observation::deliveryWarnings).forEach(advisor::note);
+      collect(i, Observation::notes).forEach(advisor::note);
       results.add(advisor.result(names.get(i), chosen.get(i), delivery(i, advisor)));
     }
     return results;
@@ -119,16 +125,17 @@ final class Study {
     boolean isLost =
         fired.found().keySet().stream().anyMatch(each -> told.times(each) < fired.times(each));
     List<Undelivered> problems =
-        isLost ? inFaultRuns(rule, Observation::deliveryProblems) : List.of();
+        isLost ? collect(rule, Observation::deliveryProblems) : List.of();
     if (isLost && problems.isEmpty()) {
       advisor.note("in some runs, the alert or the fault ended before a notification was sent");
     }
     return new Delivery(told, told(page -> page.rule() == rule && page.isPaging()), problems);
   }
 
-  private <T> List<T> inFaultRuns(int rule, Function<Observation, List<T>> field) {
+  /** The distinct values of a field in fault runs and history. */
+  private <T> List<T> collect(int rule, Function<Observation, List<T>> field) {
     return outcomes.stream()
-        .filter(each -> each.fault().isPresent())
+        .filter(each -> each.fault().isPresent() || each.trial().isEmpty())
         .flatMap(each -> field.apply(rules.get(rule).in(each)).stream())
         .distinct()
         .toList();
@@ -174,6 +181,18 @@ final class Study {
               }
             });
     return List.copyOf(notes);
+  }
+
+  private static List<String> historyNotes(History history, List<OfRule> results, Collection<Addition> additions) {
+    Predicate<Score> isTested = score -> score.noise().stream().anyMatch(each -> each.event().equals(Noise.HISTORY));
+    long tested = results.stream().map(OfRule::score).filter(isTested).count();
+    return Stream.concat(
+            Stream.of("history: %s, %s; %d of %d rules tested".formatted(history.source(), history.range(), tested, results.size())),
+            additions.stream()
+                .filter(each -> !isTested.test(each.score()))
+                .map(each -> "the suggested rule " + each.rule().name() + " was not tested on history"))
+        .distinct()
+        .toList();
   }
 
   private List<Mistake> mistakes() {

@@ -246,6 +246,6 @@ public final class Tuner {
             .map(each -> each.scenario().name())
             .collect(Collectors.joining(", "));
     return new Study(books, Stream.concat(outcomes.stream(), history.stream()).toList())
-        .tuning(name, setup.seeds);
+        .tuning(name, setup.seeds, setup.history);
   }
 }

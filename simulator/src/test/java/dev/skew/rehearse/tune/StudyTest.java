@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.tune.Tuning.Seeds;
 import static dev.skew.rehearse.tune.Tunings.book;
 import static dev.skew.rehearse.tune.Tunings.fired;
 import static dev.skew.rehearse.tune.Tunings.parse;
@@ -191,6 +192,16 @@ class StudyTest {
   }
 
   @Test
+  void aClusterWideConditionIsBoundedByTheWholeRollingRestart() {
+    RuleBook book = book("{alert: Down, expr: 'count(up{job=\"etcd\"} == 0) > 0', for: 7m}");
+
+    OfRule rule = tune(setup(book, OUTAGE, 4), RESTARTS).rules().get(0);
+
+    assertThat(rule.bounds().get(0).value()).isGreaterThan(3 * 75);
+    assertThat(rule.advice()).isEmpty();
+  }
+
+  @Test
   void onlyRulesThatCanBeExercisedCountTowardTheLimit() {
     Function<String, Tuner> tuner =
         metric ->
@@ -228,6 +239,16 @@ class StudyTest {
         .asString()
         .contains("would miss faults");
     assertThat(quiet.whole().inVain()).isZero();
+  }
+
+  @Test
+  void aRuleWithoutDataInHistorySaysSo() {
+    RuleBook book = book("{alert: NoLeader, expr: etcd_server_has_leader == 0}");
+
+    Tuning tuning = tune(Tuner.Setup.of(book, List.of(), Seeds.of(1, 2)).history(history(1)));
+
+    assertThat(tuning.notes()).anyMatch(note -> note.endsWith("0 of 1 rules tested"));
+    assertThat(tuning.rules().get(0).notes()).anyMatch(note -> note.startsWith("not tested on history"));
   }
 
   /** Six hours in which a member is down once. */
