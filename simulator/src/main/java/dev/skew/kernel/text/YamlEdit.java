@@ -71,7 +71,7 @@ public final class YamlEdit {
 
   /** Keeps the header and the unchanged lines of a literal block. */
   private static String literal(String source, String old, String value, String lineBreak) {
-    List<String> lines = List.of(source.split("\r?\n", -1));
+    List<String> lines = List.of(source.split("\r\n?|\n", -1));
     List<String> before = old.stripTrailing().lines().toList();
     List<String> after = value.stripTrailing().lines().toList();
     int last = before.size();
@@ -179,7 +179,8 @@ public final class YamlEdit {
   }
 
   private static String lineBreak(YamlValue value) {
-    return value.origin.text.contains("\r\n") ? "\r\n" : "\n";
+    String text = value.origin.text;
+    return text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
   }
 
   private static int indent(String line) {
@@ -187,7 +188,15 @@ public final class YamlEdit {
   }
 
   private static int lineStart(String text, int offset) {
-    return text.lastIndexOf('\n', offset - 1) + 1;
+    int start = offset;
+    while (start > 0 && text.charAt(start - 1) != '\n' && !isLoneReturn(text, start - 1)) {
+      start--;
+    }
+    return start;
+  }
+
+  private static boolean isLoneReturn(String text, int offset) {
+    return text.charAt(offset) == '\r' && !text.startsWith("\n", offset + 1);
   }
 
   private static int lineEnd(String text, int offset) {

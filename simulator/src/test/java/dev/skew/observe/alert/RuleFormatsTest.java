@@ -36,6 +36,7 @@ class RuleFormatsTest {
         "kind: List\nitems:\n-\n" + RESOURCE.indent(2) + "- kind: Pod\n",
         CONFIG_MAP + "|- # rules\n" + ("---\n" + PLAIN).indent(4) + "\n  b.ini: '[x'\n",
         (CONFIG_MAP + "|\n" + PLAIN.indent(4)).replace("\n", "\r\n"),
+        (CONFIG_MAP + "|\n" + PLAIN.indent(4)).replace("\n", "\r"),
         CONFIG_MAP + YamlText.json(PLAIN),
         "{\n\t\"groups\":[{\"name\":\"g\",\"rules\":[{\"alert\":\"Late\","
             + "\"expr\":\"lag{shard=\\\"5\\\"} > 5\"}]}]\n}");
