@@ -703,6 +703,8 @@ paths:
                   pages: { type: array, items: { $ref: "#/components/schemas/Page" } }
                   acknowledged: { $ref: "#/components/schemas/Acknowledged" }
                   silences: { type: array, items: { $ref: "#/components/schemas/Silence" } }
+                  notes: { $ref: "#/components/schemas/Notes" }
+                  skippedRules: { $ref: "#/components/schemas/SkippedRules" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
 
@@ -1249,6 +1251,9 @@ paths:
                 model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
                 lastSeed: { type: integer }
+                rules: { $ref: "#/components/schemas/Rules" }
+                routing: { $ref: "#/components/schemas/Routing" }
+                profile: { $ref: "#/components/schemas/Profile" }
             examples:
               two:
                 summary: Two seeds
@@ -1260,7 +1265,7 @@ paths:
             Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
-              schema: { type: object, required: [id], properties: { id: { type: string } } }
+              schema: { $ref: "#/components/schemas/JobStarted" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1296,7 +1301,7 @@ paths:
       tags: [Sweeps]
       operationId: readSweptScenario
       summary: Get the scenario of a sweep
-      description: To reproduce a run, create a sandbox with this scenario and the run's seed and model.
+      description: To reproduce a run, create a sandbox with this scenario, the run's seed, and the sweep's model, rules, routing and profile.
       security: [{ server: [] }]
       responses:
         "200":
@@ -1362,7 +1367,7 @@ paths:
             Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
-              schema: { type: object, required: [id], properties: { id: { type: string } } }
+              schema: { $ref: "#/components/schemas/JobStarted" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1501,17 +1506,48 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [files]
+                required: [files, profiles]
                 properties:
-                  files:
-                    type: array
-                    items:
-                      type: object
-                      required: [name, text]
-                      properties:
-                        name: { type: string, examples: [truth-health.yml] }
-                        text: { type: string }
+                  files: { type: array, items: { $ref: "#/components/schemas/NamedFile" } }
+                  profiles: { type: array, items: { type: string }, description: Names of the built-in monitoring profiles. }
         "401": { $ref: "#/components/responses/Unauthorized" }
+
+  /api/rules/check:
+    post:
+      tags: [Sweeps]
+      operationId: checkRules
+      summary: Check which rules can be tested
+      description: Reports lint findings, coverage, delivery and a better profile, as `skew check` does.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [rules]
+              properties:
+                rules: { $ref: "#/components/schemas/Rules" }
+                routing: { $ref: "#/components/schemas/Routing" }
+                profile: { $ref: "#/components/schemas/Profile" }
+            examples:
+              job:
+                summary: Another job name, and a receiver without an integration
+                value:
+                  rules:
+                    - name: etcd.yml
+                      text: |
+                        groups: [{name: etcd, rules: [{alert: Down, expr: 'up{job="kube-etcd"} == 0'}]}]
+                  routing: "{route: {receiver: none}, receivers: [{name: none}]}"
+      responses:
+        "200":
+          description: The result of the check.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RuleCheck" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "413": { $ref: "#/components/responses/TooLarge" }
 
   /api/tunings:
     post:
@@ -1519,7 +1555,7 @@ paths:
       operationId: tuneRules
       summary: Start an alert tuning job
       description: |
-        Runs each seed twice: with one of the scenario's fault types, in rotation, and with no fault. Then
+        Runs faults one at a time, and routine events such as rolling restarts, as `skew tune` does. Then
         measures recall, time to detect and false positives for the rules and for alternative thresholds.
       security: [{ server: [] }]
       requestBody:
@@ -1534,6 +1570,7 @@ paths:
                   rules: "groups: [{name: clocks, interval: 15s, rules: [{alert: ClockSkewHigh, expr: abs(node_ntp_offset_seconds) > 0.2, for: 5m}]}]"
                   require: recall>=0.95,p95-delay<=2m
                   scenario: time-jump
+                  baseline: "off"
                   lastSeed: 2
       responses:
         "201":
@@ -1542,7 +1579,7 @@ paths:
             Location: { description: Path of the new resource., schema: { type: string } }
           content:
             application/json:
-              schema: { type: object, required: [id], properties: { id: { type: string } } }
+              schema: { $ref: "#/components/schemas/JobStarted" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -1838,6 +1875,11 @@ components:
               failed: { type: integer }
               firstFailingSeed: { type: [integer, "null"] }
               over: { type: boolean }
+              rules: { $ref: "#/components/schemas/Rules" }
+              routing: { $ref: "#/components/schemas/Routing" }
+              profile: { $ref: "#/components/schemas/Profile" }
+              notes: { $ref: "#/components/schemas/Notes" }
+              skippedRules: { $ref: "#/components/schemas/SkippedRules" }
     Search:
       description: Search status and findings so far.
       content:
@@ -1851,6 +1893,8 @@ components:
               order: { $ref: "#/components/schemas/SearchOrder" }
               runs: { type: integer, description: Planned number of runs. }
               over: { type: boolean }
+              notes: { $ref: "#/components/schemas/Notes" }
+              skippedRules: { $ref: "#/components/schemas/SkippedRules" }
               problem: { type: [string, "null"], description: Reason the search could not run. }
               result:
                 description: |
@@ -1868,8 +1912,12 @@ components:
               model: { type: integer, description: Model version of the job's runs. }
               order: { $ref: "#/components/schemas/TuningOrder" }
               scenario: { type: string }
-              seeds: { type: integer, description: Number of seeds. Each is run twice. }
-              done: { type: integer }
+              seeds: { type: integer, description: Number of seeds. }
+              done: { type: integer, description: Progress in proportion to `seeds`. }
+              runs: { type: integer, description: "Number of runs, including routine events." }
+              runsDone: { type: integer }
+              notes: { $ref: "#/components/schemas/Notes" }
+              skippedRules: { $ref: "#/components/schemas/SkippedRules" }
               over: { type: boolean, description: Whether the job has ended. }
               problem: { type: [string, "null"], description: Reason the job ended without a result. }
               result:
@@ -1878,7 +1926,23 @@ components:
                 anyOf: [{ $ref: "#/components/schemas/TuningReport" }, { type: "null" }]
               better:
                 type: [string, "null"]
-                description: The rule file with all recommendations applied; null if there are none.
+                description: The rule file with all recommendations applied; null if there are none, or several files.
+              betterFiles:
+                type: array
+                description: All rule files with the recommendations applied; empty if there are none.
+                items: { $ref: "#/components/schemas/NamedFile" }
+              reproductions:
+                type: array
+                description: |
+                  To repeat a run, create a sandbox with this `scenario` and `missedScrape`, the mistake's
+                  `seed`, and the job's rules, routing and profile.
+                items:
+                  type: object
+                  required: [mistakes, scenario]
+                  properties:
+                    mistakes: { type: array, description: Indexes into `result.mistakes`., items: { type: integer } }
+                    scenario: { type: string, description: Contents of a scenario file. }
+                    missedScrape: { $ref: "#/components/schemas/MissedScrape" }
     Debt:
       description: |
         Job status, with the ledger in the format of `skew debt --format json`. The estimate is updated as
@@ -2017,26 +2081,189 @@ components:
         durationSeconds: { $ref: "#/components/schemas/Seconds" }
         nodes: { type: integer, description: "Number of nodes, excluding clients." }
         problem: { type: string, description: Reason the scenario cannot run. }
+    NamedFile:
+      type: object
+      required: [name, text]
+      properties:
+        name: { type: string, description: Shown in messages; never used as a path., examples: [etcd.yml] }
+        text: { type: string }
+    Rules:
+      description: |
+        The contents of a rule file in any supported format, a built-in name, or a list of files and built-in
+        names. Where it is optional, the default is the built-in rules.
+      type: [string, array]
+      minItems: 1
+      maxItems: 1000
+      items: { anyOf: [{ $ref: "#/components/schemas/NamedFile" }, { type: string }] }
+    Routing:
+      type: string
+      description: |
+        Contents of an Alertmanager configuration (default: route by severity). It is stored and returned
+        without credentials, and its receivers are never contacted.
+    Profile:
+      type: string
+      description: Contents of a monitoring profile, or a built-in name. Replaces the profile of the scenario.
+      examples: [kube-prometheus]
+    Notes: { type: array, items: { type: string }, description: "What was ignored or approximated in the rules, routing and profile." }
+    SkippedRules:
+      type: array
+      description: Rules in an unsupported dialect; omitted if there are none.
+      items:
+        type: object
+        required: [name, place, reason]
+        properties:
+          name: { type: string }
+          place: { type: string }
+          reason: { type: string }
+    LintFindings:
+      type: array
+      description: Findings of static analysis.
+      items:
+        type: object
+        required: [check, problem, better]
+        properties:
+          check: { type: string }
+          problem: { type: string }
+          better: { type: string }
+    Bounds:
+      type: array
+      description: The routine events that limit how far a rule can be tightened.
+      items:
+        type: object
+        required: [setting, event, value, text]
+        properties:
+          setting: { enum: [threshold, for] }
+          event: { type: string }
+          value: { type: [number, "null"], description: In seconds for `for`. }
+          text: { type: string }
+    JobStarted:
+      type: object
+      required: [id]
+      properties:
+        id: { type: string }
+        notes: { $ref: "#/components/schemas/Notes" }
+        skippedRules: { $ref: "#/components/schemas/SkippedRules" }
+    MissedScrape:
+      type: object
+      description: Fails the first scrape of these nodes from this time on, to reproduce a routine event.
+      required: [at, nodes]
+      properties:
+        at: { $ref: "#/components/schemas/Seconds" }
+        nodes: { type: array, items: { type: string } }
+    ProposedProfile:
+      type: object
+      description: A profile under which more alerts can be tested.
+      required: [name, text, testable]
+      properties:
+        name: { type: [string, "null"], description: The name of a built-in profile. }
+        text: { type: [string, "null"], description: The contents of a generated profile. }
+        testable: { type: integer }
+    MatrixRow:
+      type: object
+      required: [fault, outcome, alerts]
+      properties:
+        fault: { type: string }
+        outcome: { enum: [pages, warns, undelivered, missed, not-tested] }
+        alerts:
+          type: array
+          description: The alerts that detected the fault.
+          items:
+            type: object
+            required: [rule, outcome, found, of, seconds]
+            properties:
+              rule: { type: string }
+              outcome: { enum: [pages, warns, undelivered] }
+              found: { type: integer }
+              of: { type: integer }
+              seconds: { type: number, description: Median time until the alert fired. }
+    RuleCheck:
+      type: object
+      required: [findings, notes, alerts, skipped]
+      properties:
+        findings: { $ref: "#/components/schemas/LintFindings" }
+        notes: { $ref: "#/components/schemas/Notes" }
+        alerts:
+          type: array
+          description: Whether the simulation can exercise each alert.
+          items:
+            type: object
+            required: [alert, severity, testable, reason, unmatched]
+            properties:
+              alert: { type: string }
+              severity: { type: string }
+              testable: { type: boolean }
+              reason: { type: string }
+              unmatched:
+                type: array
+                description: Raw selectors that match no series.
+                items:
+                  type: object
+                  required: [selector, cause, detail, via]
+                  properties:
+                    selector: { type: string }
+                    cause: { type: string }
+                    detail: { type: string }
+                    via: { type: array, items: { type: string }, description: The recording rules in between. }
+        skipped:
+          type: array
+          description: Rules in an unsupported dialect.
+          items:
+            type: object
+            required: [rule, place, reason]
+            properties:
+              rule: { type: string }
+              place: { type: string }
+              reason: { type: string }
+        undelivered:
+          type: array
+          description: With `routing`, the alerts that would reach no receiver.
+          items:
+            type: object
+            required: [alert, severity, reason]
+            properties:
+              alert: { type: string }
+              severity: { type: string }
+              reason: { type: string }
+        proposedProfile:
+          type: object
+          description: A profile under which more alerts can be tested.
+          required: [builtIn, yaml, testable, alerts]
+          properties:
+            builtIn: { type: [string, "null"] }
+            yaml: { type: string }
+            testable: { type: integer }
+            alerts: { type: integer }
     TuningOrder:
       type: object
-      required: [rules, scenario]
+      required: [rules]
       properties:
         model: { type: integer, description: "Overrides the model version of the scenario." }
-        rules: { type: string, description: Contents of a Prometheus rule file. }
-        against: { type: string, description: Contents of a baseline rule file to compare with. }
-        alertmanager:
+        rules: { $ref: "#/components/schemas/Rules" }
+        routing: { $ref: "#/components/schemas/Routing" }
+        profile: { $ref: "#/components/schemas/Profile" }
+        against:
+          description: Baseline rules to compare with.
+          allOf: [{ $ref: "#/components/schemas/Rules" }]
+        alertmanager: { type: string, description: Another name for `routing`. }
+        require:
           type: string
           description: |
-            Contents of an Alertmanager configuration. If set, requirements are checked against
-            notifications instead of firing alerts.
-        require: { type: string, description: Requirements for the rule set as a whole. }
+            Requirements for the rule set as a whole. With `routing`, they apply to notifications instead of
+            firing alerts.
+        allowUntested: { type: boolean, default: false, description: Untested rules do not fail the requirements. }
+        allowUndelivered: { type: boolean, default: false, description: Alerts that reach no receiver do not fail the requirements. }
+        baseline:
+          description: Weekly rates of routine events, as an object or as `rolling-restart=2,pause=0`; `off` disables them.
+          type: [string, object]
+          additionalProperties: { type: number }
+        faults: { type: array, items: { type: string }, description: "Without a scenario, the automatic faults to run (default: all)." }
         scenario:
           description: |
             The scenario with the faults to detect: a name, the contents of a file, or the equivalent JSON
-            object.
+            object. If omitted, clusters and faults are chosen from the metrics that the rules read.
           type: [string, object]
         firstSeed: { type: integer, default: 1 }
-        lastSeed: { type: integer, description: "The range needs at least two seeds (default: twenty seeds)." }
+        lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds, or 4 without a scenario)." }
     SearchOrder:
       type: object
       required: [scenario]
@@ -2045,12 +2272,12 @@ components:
         scenario:
           description: A scenario name or the contents of a scenario file. Its timeline is ignored.
           type: string
-        rules:
-          description: "Contents of the rule file that is expected to page (default: the built-in rules)."
-          type: string
+        rules: { $ref: "#/components/schemas/Rules" }
+        routing: { $ref: "#/components/schemas/Routing" }
+        profile: { $ref: "#/components/schemas/Profile" }
         promises:
           description: |
-            Properties to check (default: `alert` if `rules` is set, otherwise `invariant` and
+            Properties to check (default: `alert` if `rules` or `routing` is set, otherwise `invariant` and
             `service-level`).
           type: array
           items: { enum: [invariant, service-level, medal, alert] }
@@ -2090,6 +2317,18 @@ components:
         precision: { $ref: "#/components/schemas/Interval" }
         falseAlarms: { type: integer }
         falseAlarmsPerWeek: { $ref: "#/components/schemas/Interval" }
+        noise:
+          type: array
+          description: False positives by routine event, or `idle`.
+          items:
+            type: object
+            required: [scenario, event, firings, runs, perWeek]
+            properties:
+              scenario: { type: string }
+              event: { type: string }
+              firings: { type: integer }
+              runs: { type: integer }
+              perWeek: { $ref: "#/components/schemas/Interval" }
         alwaysOn: { type: boolean, description: Whether the alert fires without a fault and does not resolve. }
         resetSeconds: { type: [number, "null"], description: Time from the end of a fault until the alert resolves. }
     AlertSetting:
@@ -2117,6 +2356,10 @@ components:
         expr: { type: string }
         for: { type: string }
         score: { $ref: "#/components/schemas/AlertScore" }
+        heartbeat: { type: boolean, description: Whether the alert is meant to fire at all times. }
+        notes: { type: array, items: { type: string }, description: "Caveats, and why the rule was left alone." }
+        undelivered: { type: array, items: { type: string }, description: Why the alert reaches no receiver. }
+        bounds: { $ref: "#/components/schemas/Bounds" }
         silence:
           type: object
           description: Reason the rule never fired; omitted if it fired.
@@ -2142,22 +2385,14 @@ components:
             for: { type: string }
             before: { $ref: "#/components/schemas/AlertScore" }
             after: { $ref: "#/components/schemas/AlertScore" }
+            bounds: { $ref: "#/components/schemas/Bounds" }
     TuningReport:
       type: object
       required:
         [file, findings, scenario, seeds, runs, cutShort, virtualSeconds, all, firstBy, rules, additions, mistakes, told, receivers, required]
       properties:
         file: { type: string }
-        findings:
-          type: array
-          description: Findings of static analysis.
-          items:
-            type: object
-            required: [check, problem, better]
-            properties:
-              check: { type: string }
-              problem: { type: string }
-              better: { type: string }
+        findings: { $ref: "#/components/schemas/LintFindings" }
         scenario: { type: string }
         seeds:
           type: object
@@ -2206,6 +2441,53 @@ components:
         told:
           description: Score of the notifications to all Alertmanager receivers combined.
           allOf: [{ $ref: "#/components/schemas/AlertScore" }]
+        paged:
+          description: Score of the delivered alerts with a paging severity.
+          allOf: [{ $ref: "#/components/schemas/AlertScore" }]
+        notes: { type: array, items: { type: string } }
+        matrix: { type: array, items: { $ref: "#/components/schemas/MatrixRow" } }
+        proposedProfile: { $ref: "#/components/schemas/ProposedProfile" }
+        baseline:
+          type: array
+          description: The routine events that were run.
+          items:
+            type: object
+            required: [scenario, event, perWeek, runs]
+            properties:
+              scenario: { type: string }
+              event: { type: string }
+              perWeek: { type: number }
+              runs: { type: integer }
+        untested:
+          type: array
+          description: Rules that the runs could not exercise, or only in part.
+          items:
+            type: object
+            required: [rule, cause, reason]
+            properties:
+              rule: { type: string }
+              cause: { enum: [no-series, partial, too-long, skipped] }
+              reason: { type: string }
+        plan:
+          type: array
+          description: The generated scenarios; omitted if the request named one.
+          items:
+            type: object
+            required: [name, durationSeconds, faultSeconds, text, faults]
+            properties:
+              name: { type: string }
+              durationSeconds: { type: number }
+              faultSeconds: { type: number }
+              text: { type: string }
+              faults:
+                type: array
+                description: Injected one at a time.
+                items:
+                  type: object
+                  required: [name, description]
+                  properties:
+                    name: { type: string }
+                    description: { type: string }
         receivers: { type: object, additionalProperties: { $ref: "#/components/schemas/AlertScore" } }
         against:
           type: object
@@ -2227,14 +2509,18 @@ components:
               what: { type: string }
               met: { type: boolean }
               found: { type: string }
+              status: { enum: [met, not-met, not-tested] }
+              reasons: { type: array, items: { type: string } }
     RuleMistake:
       type: object
       description: |
-        A missed fault or false positive. To reproduce it, create a sandbox with this seed and fault.
+        A missed fault or false positive. The job's `reproductions` say how to repeat it.
       required: [seed, fault, fromSeconds, untilSeconds, alarms]
       properties:
         seed: { type: integer }
         fault: { type: [string, "null"], description: The missed fault; null for a run without a fault. }
+        scenario: { type: string }
+        event: { type: [string, "null"], description: The routine event of the run. }
         fromSeconds: { type: number }
         untilSeconds: { type: number }
         alarms: { type: array, description: Rules that fired as false positives., items: { type: string } }
@@ -2244,7 +2530,7 @@ components:
       required: [alert, cause, reason]
       properties:
         alert: { type: string }
-        cause: { enum: [waiting, muted, unmet, blind] }
+        cause: { enum: [waiting, muted, undelivered, unmet, blind] }
         reason: { type: string }
     SearchReport:
       type: object
@@ -2253,6 +2539,8 @@ components:
         scenario: { type: string }
         runs: { type: integer, description: Number of finished runs. }
         broken: { type: integer, description: Number of runs that violated a property. }
+        warnings: { type: array, items: { type: string } }
+        failure: { type: string, description: Why no alert could page. The search has failed even without findings. }
         noise: { type: array, description: Alerts that fire without a fault. They do not count as pages., items: { type: string } }
         blind:
           type: array
@@ -2347,9 +2635,10 @@ components:
           minimum: 0
           maximum: 1000000
           description: Virtual seconds per wall-clock second; 0 starts the sandbox paused.
-        rules:
-          type: string
-          description: "Contents of a Prometheus rule file (default: the built-in rules)."
+        rules: { $ref: "#/components/schemas/Rules" }
+        routing: { $ref: "#/components/schemas/Routing" }
+        profile: { $ref: "#/components/schemas/Profile" }
+        missedScrape: { $ref: "#/components/schemas/MissedScrape" }
         fault:
           type: string
           description: |
@@ -2382,6 +2671,8 @@ components:
             Recordings only. Whether the whole recording was replayed within five seconds with matching
             hashes.
         divergence: { type: string, description: Recordings only. The first checkpoint at which the replay diverged. }
+        notes: { $ref: "#/components/schemas/Notes" }
+        skippedRules: { $ref: "#/components/schemas/SkippedRules" }
         tokens:
           type: object
           required: [trainer, onCall]
@@ -2451,6 +2742,7 @@ components:
               notable: { type: boolean, description: Whether the change is worth highlighting. }
         timeline: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Difference" } }
+        notifications: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         base: { $ref: "#/components/schemas/Report" }
         forked: { $ref: "#/components/schemas/Report" }
     Traced:
@@ -2859,6 +3151,7 @@ components:
       properties:
         name: { type: string }
         title: { type: string }
+        warning: { type: string, description: Metrics of the dashboard that the monitoring profile drops or renames. }
         atMillis: { type: integer, description: Sandbox time in milliseconds since the Unix epoch. }
         severity: { $ref: "#/components/schemas/Severity" }
         panels:
@@ -2977,6 +3270,7 @@ components:
             properties:
               what: { type: string }
               met: { type: boolean }
+              tested: { type: boolean, description: False if missing series left the expectation untested; otherwise omitted. }
               detail: { type: string }
               seeds: { enum: [every-seed, some-seed, no-seed] }
         violations:

@@ -11,7 +11,14 @@ public final class StandaloneWorld implements AutoCloseable {
   private final World world;
 
   public StandaloneWorld(RunRequest request, List<RuleGroup> rules) {
-    this.world = new World(request, List.of(), rules, RunbookPack.standard(), 0, checkpoint -> {});
+    this.world =
+        new World(
+            request,
+            List.of(),
+            MonitoringSetup.of(rules),
+            RunbookPack.standard(),
+            0,
+            checkpoint -> {});
   }
 
   /** Advances to a virtual time, and fails if the run ends before it. */

@@ -1,5 +1,6 @@
 package dev.skew.serve.http;
 
+import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,12 +26,23 @@ final class Answers {
    */
   static CompletionStage<HttpResponse> begun(
       String folder, Function<String, CompletionStage<?>> begin) {
+    return begun(folder, MonitoringNotes.NONE, begin);
+  }
+
+  /** The same with notes on the files of the request. */
+  static CompletionStage<HttpResponse> begun(
+      String folder, MonitoringNotes notes, Function<String, CompletionStage<?>> begin) {
     String id = UUID.randomUUID().toString().substring(0, 8);
     return begin
         .apply(id)
         .thenApply(
             there ->
-                Bodies.json(StatusCodes.CREATED, json -> json.writeStringField("id", id))
+                Bodies.json(
+                        StatusCodes.CREATED,
+                        json -> {
+                          json.writeStringField("id", id);
+                          notes.writeTo(json);
+                        })
                     .addHeader(Location.create(folder + "/" + id)));
   }
 }

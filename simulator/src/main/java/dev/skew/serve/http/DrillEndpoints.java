@@ -3,7 +3,6 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.drill.Claim;
 import dev.skew.rehearse.drill.ClaimReader;
 import dev.skew.rehearse.drill.DrillLog;
@@ -21,6 +20,7 @@ import dev.skew.rehearse.review.ReviewMarkdown;
 import dev.skew.rehearse.review.ReviewPage;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
@@ -315,7 +315,7 @@ final class DrillEndpoints {
     String stored = call.sandbox().score();
     return lived(call)
         .thenApplyAsync(
-            lived -> Review.of(runner, lived.request(), log(lived, call), lived.rules(), true),
+            lived -> Review.of(runner, lived.request(), log(lived, call), lived.alerting(), true),
             blocking)
         .thenCompose(
             review ->
@@ -338,10 +338,10 @@ final class DrillEndpoints {
    *
    * @param injections which commands the trainer gave, counted from 0
    */
-  record Lived(RunRequest request, List<Integer> injections, List<RuleGroup> rules) {
+  record Lived(RunRequest request, List<Integer> injections, AlertingConfig alerting) {
 
     static Lived of(World world) {
-      return new Lived(world.request(), world.injections(), world.rules());
+      return new Lived(world.request(), world.injections(), world.setup().alerting());
     }
   }
 }

@@ -4,8 +4,8 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
@@ -132,7 +132,7 @@ final class ForkEndpoints {
   }
 
   /** What the sandbox has lived through, and where it stands. */
-  private record Base(RunRequest request, long nowNanos, List<RuleGroup> rules) {}
+  private record Base(RunRequest request, long nowNanos, AlertingConfig alerting) {}
 
   private CompletionStage<HttpResponse> fork(Call call) {
     return call.json(ForkOrder.class)
@@ -141,7 +141,8 @@ final class ForkEndpoints {
                 sandboxes
                     .look(
                         call.id(),
-                        world -> new Base(world.request(), world.nowNanos(), world.rules()))
+                        world ->
+                            new Base(world.request(), world.nowNanos(), world.setup().alerting()))
                     .thenApplyAsync(base -> found(call, order, base), blocking))
         .thenCompose(founded -> founded);
   }
@@ -170,19 +171,20 @@ final class ForkEndpoints {
       if (Boolean.FALSE.equals(order.compare())) {
         return founder.found(other, pace, past);
       }
-      RunComparison comparison = compare(call.id(), fork, base.rules());
+      RunComparison comparison = compare(call.id(), fork, base.alerting());
       return founder.found(other, pace, past, json -> comparison(json, comparison));
     } catch (ForkException e) {
       throw new Problem(StatusCodes.BAD_REQUEST, "invalid fork").with("problems", e.problems());
     }
   }
 
-  private RunComparison compare(String sandbox, Fork fork, List<RuleGroup> rules)
+  private RunComparison compare(String sandbox, Fork fork, AlertingConfig alerting)
       throws ForkException {
     Headway headway = new Headway(fork.base().scenario().duration().toNanos());
     comparing.put(sandbox, headway);
     try {
-      return new ForkRunner(runner, rules, blocking).compare(fork, headway::watcher);
+      return new ForkRunner(runner, alerting.rules(), blocking, alerting.routing())
+          .compare(fork, headway::watcher);
     } finally {
       comparing.remove(sandbox, headway);
     }
@@ -193,7 +195,7 @@ final class ForkEndpoints {
         plan.scenarioFile(),
         plan.scenarioText(),
         plan.seed(),
-        plan.ruleText(),
+        plan.monitoring(),
         omission,
         plan.isDrill(),
         plan.hintLevels(),

@@ -1,16 +1,20 @@
 package dev.skew.serve.http;
 
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.serve.sandbox.MemoryBudget;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.Token;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,14 +40,13 @@ final class Founder {
   /**
    * What a sandbox is made from.
    *
-   * @param rules the text of a rule file, empty for the shipped ones
-   * @param builtInRules the rule files that apply if there is none
+   * @param builtInRules the rule files that apply if none are given
    */
   record Order(
       String scenarioFile,
       String scenarioText,
       long seed,
-      String rules,
+      MonitoringFiles monitoring,
       Plan.Omission omission,
       boolean isDrill,
       int hintLevels,
@@ -51,9 +54,12 @@ final class Founder {
       List<Plan.RuleText> builtInRules) {}
 
   /** The built-in rule files, to be stored with a sandbox that has no rules of its own. */
-  static List<Plan.RuleText> builtInRules(Model model) {
+  static List<Plan.RuleText> builtInRules(Scenario scenario) {
     return RulePack.standardPacks().stream()
-        .map(pack -> new Plan.RuleText(pack.fileName(), model.ruleText(pack)))
+        .map(
+            pack ->
+                new Plan.RuleText(pack.fileName(), scenario.model().ruleText(pack))
+                    .adaptedTo(scenario))
         .toList();
   }
 
@@ -78,12 +84,37 @@ final class Founder {
                   .formatted(nodes, limits.nodes()))
           .with("limit", limits.nodes());
     }
-    Optional<String> refusal = budget.refusal(scenario);
+    requireMemory(scenario, List.of());
+    return scenario;
+  }
+
+  /** The same under the profile of a request. */
+  Scenario read(ScenarioFolder.Named named, MonitoringRequest request) {
+    Scenario scenario = read(named);
+    return request.readProfile().map(scenario::withMonitoring).orElse(scenario);
+  }
+
+  /** Parses the files of a request and checks them against the server's limits. */
+  MonitoringSetup monitoring(MonitoringRequest request, Scenario scenario) {
+    MonitoringSetup setup = request.read(scenario);
+    // A recording can be larger than a message between servers.
+    if (Bodies.text(setup.files()).getBytes(StandardCharsets.UTF_8).length > limits.bodyBytes()) {
+      throw new Problem(
+              StatusCodes.BAD_REQUEST,
+              "the rules, routing and profile exceed skew.limits.body (%d bytes)"
+                  .formatted(limits.bodyBytes()))
+          .with("limit", limits.bodyBytes());
+    }
+    requireMemory(scenario, setup.rules().groups());
+    return setup;
+  }
+
+  private void requireMemory(Scenario scenario, List<RuleGroup> rules) {
+    Optional<String> refusal = budget.refusal(scenario, rules);
     if (refusal.isPresent()) {
       throw new Problem(StatusCodes.BAD_REQUEST, refusal.get())
           .with("limit", budget.sandboxBytes());
     }
-    return scenario;
   }
 
   /** The model that a request's field {@code model} selects; null if the field is absent. */
@@ -109,14 +140,15 @@ final class Founder {
             order.scenarioFile(),
             order.scenarioText(),
             order.seed(),
-            order.rules(),
+            "",
             order.omission(),
             order.isDrill(),
             order.hintLevels(),
             new Plan.Keys(Token.hash(trainer), Token.hash(onCall)),
             Instant.now(),
             order.model().number(),
-            order.rules().isEmpty() ? order.builtInRules() : List.of());
+            order.monitoring().rules().isEmpty() ? order.builtInRules() : List.of(),
+            order.monitoring());
     return sandboxes
         .create(plan, pace, past, limits.sandboxes())
         .thenApply(

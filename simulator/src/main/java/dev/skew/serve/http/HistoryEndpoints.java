@@ -3,11 +3,12 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Recording;
 import dev.skew.rehearse.simulation.RecordingReader;
@@ -23,6 +24,7 @@ import dev.skew.serve.result.RunJson;
 import dev.skew.serve.result.Words;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.CheckpointVerifier;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
@@ -105,7 +107,12 @@ final class HistoryEndpoints {
                       request.untilNanos(),
                       List.of(),
                       Optional.empty(),
-                      request.scenario().model()));
+                      request.scenario().model(),
+                      source("profile", plan.monitoring().profile()),
+                      plan.monitoring().rules().stream()
+                          .map(each -> new SourceText(each.file(), each.text()))
+                          .toList(),
+                      source("routing", plan.monitoring().routing())));
               runner.run(request, writer);
               writer.end();
               return text.toString();
@@ -118,6 +125,10 @@ final class HistoryEndpoints {
                     RawHeader.create(
                         "Content-Disposition",
                         "attachment; filename=\"" + call.id() + ".recording\"")));
+  }
+
+  private static Optional<SourceText> source(String name, String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(new SourceText(name, text));
   }
 
   /**
@@ -136,10 +147,13 @@ final class HistoryEndpoints {
   }
 
   private CompletionStage<HttpResponse> open(Recording recording, Pace pace) {
+    MonitoringRequest given = MonitoringRequest.of(recording);
     Scenario scenario =
         founder.read(
             new ScenarioFolder.Named(
-                recording.scenarioFile(), recording.scenarioText(), recording.model()));
+                recording.scenarioFile(), recording.scenarioText(), recording.model()),
+            given);
+    MonitoringSetup setup = founder.monitoring(given, scenario);
     recording.commands().forEach(HistoryEndpoints::requireValid);
     CheckpointVerifier verifier = new CheckpointVerifier(recording.checkpoints());
     boolean isVerified = verify(recording, scenario, verifier);
@@ -148,17 +162,18 @@ final class HistoryEndpoints {
             recording.scenarioFile().replaceFirst("\\.ya?ml$", ""),
             recording.scenarioText(),
             recording.seed(),
-            "",
+            setup.files(),
             Plan.Omission.NONE,
             false,
             DrillLog.ALL_HINTS,
             recording.model(),
-            Founder.builtInRules(recording.model())),
+            Founder.builtInRules(scenario)),
         pace,
         new Past(recording.commands(), 0, recording.checkpoints()),
         json -> {
           json.writeBooleanField("verified", isVerified);
           Bodies.optional(json, "divergence", verifier.divergence());
+          setup.notes().writeTo(json);
         });
   }
 
@@ -217,7 +232,7 @@ final class HistoryEndpoints {
           StatusCodes.BAD_REQUEST, "format must be json, junit or openmetrics, got " + format);
     }
     return sandboxes
-        .look(call.id(), world -> new Lived(world.request(), world.rules()))
+        .look(call.id(), world -> new Lived(world.request(), world.setup(), world.routing()))
         .thenApplyAsync(this::judge, blocking)
         .thenCompose(
             judged ->
@@ -260,17 +275,18 @@ final class HistoryEndpoints {
   }
 
   /** What a sandbox has lived through, and by which rules it was watched. */
-  private record Lived(RunRequest request, List<RuleGroup> rules) {}
+  private record Lived(RunRequest request, MonitoringSetup setup, Routing routing) {}
 
   private Judged judge(Lived past) {
     long began = System.nanoTime();
-    Monitoring monitoring = new Monitoring(past.request(), past.rules());
-    Report report = runner.run(past.request(), monitoring);
+    Monitoring monitoring = past.setup().monitoring(past.request());
+    Report report =
+        runner.run(past.request(), new Listeners(List.of(monitoring, past.setup().alerting())));
     return new Judged(
         new FinishedRun(
             report,
             System.nanoTime() - began,
-            monitoring.alerts(Routing.usual(), report.virtualNanos())),
+            monitoring.alerts(past.routing(), report.virtualNanos())),
         monitoring);
   }
 }

@@ -71,7 +71,8 @@ public final class HttpServer {
                 new SearchEndpoints(new Searches(system, jobs), scenarios, founder).all(),
                 new DebtEndpoints(sweeps, new DebtFolder(settings.scenarios()), scenarios, founder)
                     .all(),
-                new TuningEndpoints(sweeps, scenarios, founder).all(),
+                new RuleFileEndpoints(blocking).all(),
+                new TuningEndpoints(sweeps, scenarios, founder, blocking).all(),
                 events.all(),
                 new ObservationEndpoints(sandboxes, settings.limits().queryTime(), blocking).all(),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
-import dev.skew.observe.pager.Routing;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
@@ -107,9 +106,20 @@ final class ObservationEndpoints {
         world -> {
           long atNanos = Math.min(at.orElse(Long.MAX_VALUE), world.nowNanos());
           DashboardView view =
-              new Dashboards()
+              world
+                  .monitoring()
+                  .dashboards()
                   .view(name, world.monitoring().series(), world.monitoring().millisAt(atNanos));
-          return Bodies.json(json -> DashboardJson.write(json, view));
+          return Bodies.json(
+              json -> {
+                DashboardJson.write(json, view);
+                Bodies.optional(
+                    json,
+                    "warning",
+                    world
+                        .monitoring()
+                        .dashboardWarning(name, world.monitoring().millisAt(atNanos)));
+              });
         });
   }
 
@@ -118,18 +128,12 @@ final class ObservationEndpoints {
     return sandboxes.look(
         call.id(),
         world -> {
-          long start = world.monitoring().millisAt(0);
-          AlertHistory alerts =
-              world
-                  .monitoring()
-                  .alerts(
-                      Routing.usual(),
-                      handling.silences().stream().map(each -> each.at(start)).toList(),
-                      world.nowNanos());
+          AlertHistory alerts = world.alerts(handling, world.nowNanos());
           return Bodies.json(
               json -> {
                 json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
                 AlertJson.write(json, alerts);
+                world.setup().notes().writeTo(json);
                 acknowledged(json, handling);
                 silences(json, handling);
               });
@@ -171,7 +175,7 @@ final class ObservationEndpoints {
 
   private static long firing(World world, String fingerprint) {
     boolean isKnown =
-        world.monitoring().alerts(Routing.usual(), world.nowNanos()).episodes().stream()
+        world.monitoring().alerts(world.routing(), world.nowNanos()).episodes().stream()
             .anyMatch(each -> AlertJson.fingerprint(each.labels()).equals(fingerprint));
     if (!isKnown) {
       throw new SandboxException(

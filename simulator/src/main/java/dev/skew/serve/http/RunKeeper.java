@@ -2,7 +2,6 @@ package dev.skew.serve.http;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.dashboard.Trend;
-import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
@@ -94,7 +93,10 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
         score == null ? null : score.medal(),
         world.faults().stream().anyMatch(each -> isBreaking(each.event())),
         faults(world, score),
-        Trend.figures(world.monitoring().series(), world.monitoring().millisAt(world.nowNanos())));
+        Trend.figures(
+            world.monitoring().dashboards(),
+            world.monitoring().series(),
+            world.monitoring().millisAt(world.nowNanos())));
   }
 
   /** Where nobody was asked to find anything, there is nothing to be earned. */
@@ -112,7 +114,7 @@ record RunKeeper(Sandboxes sandboxes, Team team) {
     if (score != null) {
       score.faults().forEach(each -> found.put(each.fault(), each.detection().medal()));
     }
-    AlertHistory alerts = world.monitoring().alerts(Routing.usual(), world.nowNanos());
+    AlertHistory alerts = world.monitoring().alerts(world.routing(), world.nowNanos());
     List<Met> faults = new ArrayList<>();
     for (HiddenFault fault : world.drill().faults()) {
       faults.add(new Met(fault.classes(), found.get(fault), firedFor(fault, alerts)));

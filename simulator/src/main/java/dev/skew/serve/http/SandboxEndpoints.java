@@ -8,19 +8,19 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.TraceJson;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
+import dev.skew.kernel.text.Nearest;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.Experiment;
+import dev.skew.rehearse.tune.NamedFault;
 import dev.skew.rehearse.whatif.Act;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.Done;
+import dev.skew.serve.sandbox.MissedScrape;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
@@ -89,7 +89,7 @@ final class SandboxEndpoints {
    *
    * @param scenario a name, the text of a scenario file, or the same as an object
    * @param speed virtual seconds a second; 0 to begin with a paused one
-   * @param rules a rule file to watch it by; the shipped rules unless given
+   * @param rules see {@link RuleField}; the built-in rules unless given
    * @param fault the only kind of fault that happens, or {@code none}; all unless given
    * @param hints how far hints go in a drill, from 0 for none to 3; as far as they can unless given
    */
@@ -97,8 +97,11 @@ final class SandboxEndpoints {
       @Nullable JsonNode scenario,
       @Nullable Long seed,
       @Nullable Double speed,
-      @Nullable String rules,
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile,
       @Nullable String fault,
+      @Nullable MissedScrape missedScrape,
       boolean drill,
       @Nullable Integer hints,
       @Nullable Integer model) {}
@@ -109,21 +112,25 @@ final class SandboxEndpoints {
 
   private CompletionStage<HttpResponse> create(Order order) {
     ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
-    Scenario scenario = founder.read(named);
+    MonitoringRequest given =
+        new MonitoringRequest(order.rules(), order.routing(), order.profile());
+    Scenario scenario = founder.read(named, given);
+    MonitoringSetup setup = founder.monitoring(given, scenario);
     long seed = order.seed() == null ? 1 : order.seed();
     return founder.found(
         new Founder.Order(
             named.displayName(scenario),
             named.text(),
             seed,
-            rules(order.rules()),
+            setup.files().withMissedScrape(checked(order.missedScrape(), scenario)),
             order.fault() == null ? Plan.Omission.NONE : allBut(order.fault(), scenario, seed),
             order.drill(),
             hintLevels(order.hints()),
             scenario.model(),
-            Founder.builtInRules(scenario.model())),
+            Founder.builtInRules(scenario)),
         pace(order.speed()),
-        Past.NONE);
+        Past.NONE,
+        setup.notes()::writeTo);
   }
 
   /** Leaves out what is not there when rules are judged by a fault, or without any. */
@@ -155,6 +162,19 @@ final class SandboxEndpoints {
             .toList());
   }
 
+  private static @Nullable MissedScrape checked(@Nullable MissedScrape missed, Scenario scenario) {
+    List<String> known =
+        scenario.topology().nodes().stream().map(node -> node.id().name()).toList();
+    for (String node : missed == null ? List.<String>of() : missed.nodes()) {
+      if (!known.contains(node)) {
+        throw new Problem(
+            StatusCodes.BAD_REQUEST,
+            "missedScrape: unknown node '" + node + "'" + Nearest.hint(node, known));
+      }
+    }
+    return missed;
+  }
+
   private static int hintLevels(@Nullable Integer asked) {
     int levels = asked == null ? DrillLog.ALL_HINTS : asked;
     if (levels < 0 || levels > DrillLog.ALL_HINTS) {
@@ -164,19 +184,6 @@ final class SandboxEndpoints {
               .formatted(DrillLog.ALL_HINTS, levels));
     }
     return levels;
-  }
-
-  private static String rules(@Nullable String text) {
-    if (text == null) {
-      return "";
-    }
-    try {
-      RuleFile.read("rules", text, RuleFile.Dialect.DEFAULT);
-      return text;
-    } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid rules")
-          .with("problems", e.problems().stream().map(Object::toString).toList());
-    }
   }
 
   static Pace pace(@Nullable Double speed) {

@@ -6,14 +6,14 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.PromiseKind;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sweep.Searches;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class SearchEndpoints {
    * What shall be searched.
    *
    * @param scenario a name, or the text of a scenario file
-   * @param rules the text of a rule file; the shipped ones where a promise needs rules
+   * @param rules see {@link RuleField}; the built-in rules unless given
    * @param promises labels; alert where there are rules, else invariant and service-level
    * @param grace how long users may be served badly before somebody is paged; 2m unless given
    * @param runs 200 unless given
@@ -70,27 +70,51 @@ final class SearchEndpoints {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SearchOrder(
       @Nullable JsonNode scenario,
-      @Nullable String rules,
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile,
       @Nullable List<String> promises,
       @Nullable String grace,
       @Nullable Integer runs,
       @Nullable Long seed,
-      @Nullable Integer model) {}
+      @Nullable Integer model) {
+
+    /** The request as it is stored, without credentials. */
+    SearchOrder stored(MonitoringFiles files, Model effective) {
+      return new SearchOrder(
+          scenario,
+          RuleField.resolved("rules", rules, effective),
+          routing == null ? null : files.routing(),
+          profile,
+          promises,
+          grace,
+          runs,
+          seed,
+          model);
+    }
+  }
 
   private CompletionStage<HttpResponse> begin(Call call) {
-    return call.json(SearchOrder.class)
-        .thenCompose(
-            order -> {
-              ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
-              Scenario scenario = founder.read(named);
-              SearchRequest request = request(order, named, scenario.duration(), scenario.model());
-              return Answers.begun(
-                  "/api/searches", id -> searches.begin(id, Bodies.text(order), request, scenario));
-            });
+    return call.json(SearchOrder.class).thenCompose(this::begin);
+  }
+
+  private CompletionStage<HttpResponse> begin(SearchOrder order) {
+    ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
+    MonitoringRequest given =
+        new MonitoringRequest(order.rules(), order.routing(), order.profile());
+    Scenario scenario = founder.read(named, given);
+    MonitoringSetup setup = founder.monitoring(given, scenario);
+    SearchRequest unrouted = request(order, named, scenario.duration(), setup.rules().groups());
+    SearchRequest request = setup.routing().map(unrouted::withRouting).orElse(unrouted);
+    String stored = Bodies.text(order.stored(setup.files(), scenario.model()));
+    return Answers.begun(
+        "/api/searches",
+        setup.notes(),
+        id -> searches.begin(id, stored, request, scenario, setup.notes()));
   }
 
   private static SearchRequest request(
-      SearchOrder order, ScenarioFolder.Named scenario, Duration duration, Model model) {
+      SearchOrder order, ScenarioFolder.Named scenario, Duration duration, List<RuleGroup> rules) {
     int runs = order.runs() == null ? USUAL_RUNS : order.runs();
     if (runs < 1 || runs > MOST_RUNS) {
       throw new Problem(
@@ -104,8 +128,8 @@ final class SearchEndpoints {
         scenario.file(),
         scenario.text(),
         promises,
-        isWatched ? rules(order.rules(), model) : List.of(),
-        order.rules() == null ? "the built-in rules" : "the rules",
+        isWatched ? rules : List.of(),
+        RuleField.isAbsent(order.rules()) ? "the built-in rules" : "the rules",
         isWatched ? grace(order.grace(), duration) : duration,
         runs,
         order.seed() == null ? 1 : order.seed());
@@ -113,7 +137,7 @@ final class SearchEndpoints {
 
   private static Set<PromiseKind> promises(SearchOrder order) {
     if (order.promises() == null || order.promises().isEmpty()) {
-      return PromiseKind.usual(order.rules() != null);
+      return PromiseKind.usual(!RuleField.isAbsent(order.rules()) || order.routing() != null);
     }
     Set<PromiseKind> promises = EnumSet.noneOf(PromiseKind.class);
     for (String label : order.promises()) {
@@ -127,18 +151,6 @@ final class SearchEndpoints {
                               .formatted(label, PromiseKind.LABELS))));
     }
     return promises;
-  }
-
-  private static List<RuleGroup> rules(@Nullable String text, Model model) {
-    if (text == null) {
-      return model.rules();
-    }
-    try {
-      return RuleFile.read("rules", text, RuleFile.Dialect.DEFAULT).groups();
-    } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid rules")
-          .with("problems", e.problems().stream().map(Object::toString).toList());
-    }
   }
 
   private static Duration grace(@Nullable String text, Duration duration) {

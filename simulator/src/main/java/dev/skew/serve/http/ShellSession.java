@@ -44,7 +44,9 @@ record ShellSession(
 
   /** Lives through a line, however long it takes. */
   CompletionStage<Printed> type(String line) {
-    return go(world -> world.shell(name).type(line))
+    return sandboxes
+        .ask(sandbox, SandboxProtocol.Describe::new)
+        .thenCompose(described -> go(world -> world.shell(name, described.handling()).type(line)))
         .thenCompose(
             answer ->
                 sandboxes.look(

@@ -7,6 +7,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.Workload;
 import java.util.List;
@@ -61,7 +62,10 @@ final class SweepEndpoints {
       @Nullable JsonNode scenario,
       @Nullable Long firstSeed,
       @Nullable Long lastSeed,
-      @Nullable Integer model) {}
+      @Nullable Integer model,
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile) {}
 
   private CompletionStage<HttpResponse> begin(Call call) {
     return call.json(SweepOrder.class)
@@ -69,10 +73,16 @@ final class SweepEndpoints {
             order -> {
               ScenarioFolder.Named scenario =
                   scenarios.resolve(order.scenario()).under(order.model());
-              Scenario parsed = founder.read(scenario);
+              MonitoringRequest given =
+                  new MonitoringRequest(order.rules(), order.routing(), order.profile());
+              Scenario parsed = founder.read(scenario, given);
+              MonitoringSetup setup = founder.monitoring(given, parsed);
               Workload workload =
                   new Workload(
-                      scenario.displayName(parsed), scenario.text(), parsed.model().number());
+                      scenario.displayName(parsed),
+                      scenario.text(),
+                      parsed.model().number(),
+                      setup.files());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               if (order.lastSeed() == null) {
                 throw new Problem(
@@ -87,7 +97,10 @@ final class SweepEndpoints {
                             .formatted(first, last, count, MOST_SEEDS))
                     .with("limit", MOST_SEEDS);
               }
-              return Answers.begun("/api/sweeps", id -> sweeps.begin(id, workload, first, last));
+              return Answers.begun(
+                  "/api/sweeps",
+                  setup.notes(),
+                  id -> sweeps.begin(id, workload, first, last, setup.notes()));
             });
   }
 

@@ -4,38 +4,41 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.Experiment;
-import dev.skew.rehearse.tune.Requirement;
+import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.RuleBook;
-import dev.skew.rehearse.tune.Tuning.Seeds;
+import dev.skew.rehearse.tune.Tuner;
+import dev.skew.rehearse.tune.TuningPlan;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.TuningOrder;
+import dev.skew.serve.sweep.TuningRun;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.jspecify.annotations.Nullable;
 
 /** Alert rules judged by many futures, as {@code skew tune} does it. */
 final class TuningEndpoints {
 
-  private static final long MOST_SEEDS = 1000;
-
   private final Sweeps sweeps;
   private final ScenarioFolder scenarios;
   private final Founder founder;
+  private final Executor blocking;
 
-  TuningEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) {
+  TuningEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder, Executor blocking) {
+    this.blocking = blocking;
     this.sweeps = sweeps;
     this.scenarios = scenarios;
     this.founder = founder;
@@ -43,7 +46,6 @@ final class TuningEndpoints {
 
   List<Endpoint> all() {
     return List.of(
-        new Endpoint(GET, "/api/rules", Access.SERVER, this::shipped),
         new Endpoint(POST, "/api/tunings", Access.SERVER, this::begin),
         new Endpoint(
             GET,
@@ -57,108 +59,96 @@ final class TuningEndpoints {
             call -> JobResponses.json(sweeps.cancelTuning(id(call)))));
   }
 
-  private CompletionStage<HttpResponse> shipped(Call call) {
-    return Answers.now(
-        Bodies.json(
-            json -> {
-              json.writeArrayFieldStart("files");
-              for (RulePack pack : RulePack.values()) {
-                json.writeStartObject();
-                json.writeStringField("name", pack.fileName());
-                json.writeStringField("text", pack.text());
-                json.writeEndObject();
-              }
-              json.writeEndArray();
-            }));
-  }
-
-  /**
-   * What shall be judged.
-   *
-   * @param rules the text of a rule file
-   * @param against that of an older version, to say what has changed
-   * @param alertmanager the text of its configuration; with it, what people are told is judged
-   * @param require what must be achieved, as {@code recall>=0.95,p95-delay<=2m}
-   * @param scenario a name, the text of a scenario file, or the same as an object
-   * @param firstSeed 1 unless given
-   * @param lastSeed included; twenty seeds unless given
-   * @param model overrides the scenario's model version
-   */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record TuneOrder(
-      @Nullable String rules,
-      @Nullable String against,
-      @Nullable String alertmanager,
-      @Nullable String require,
-      @Nullable JsonNode scenario,
-      @Nullable Long firstSeed,
-      @Nullable Long lastSeed,
-      @Nullable Integer model) {}
-
   private CompletionStage<HttpResponse> begin(Call call) {
-    return call.json(TuneOrder.class)
-        .thenCompose(order -> Answers.begun("/api/tunings", id -> sweeps.begin(read(id, order))));
+    return call.json(TuningRequest.class)
+        .thenApplyAsync(this::prepare, blocking)
+        .thenCompose(
+            run -> Answers.begun("/api/tunings", run.notes(), id -> sweeps.begin(id, run)));
   }
 
-  private TuningOrder read(String id, TuneOrder order) {
-    if (order.rules() == null) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "rules is required: the contents of a rule file");
-    }
+  private TuningRun prepare(TuningRequest request) {
+    request.monitoring().requireRules();
     try {
-      Routing routing =
-          order.alertmanager() == null
-              ? Routing.usual()
-              : Routing.read("alertmanager", order.alertmanager());
-      RuleFile file = RuleFile.read("rules", order.rules(), RuleFile.Dialect.DEFAULT);
-      Optional<RuleBook> old = Optional.empty();
-      if (order.against() != null) {
-        old =
-            Optional.of(
-                RuleBook.of(
-                    RuleFile.read("against", order.against(), RuleFile.Dialect.DEFAULT), routing));
-      }
-      return new TuningOrder(
-          id,
-          Bodies.text(order),
-          order.rules(),
-          file,
-          RuleBook.of(file, routing),
-          old,
-          scenario(order),
-          seeds(order),
-          order.require() == null ? List.of() : Requirement.parse(order.require()),
-          order.alertmanager() != null);
+      return new TuningRun(request.hasScenario() ? inScenario(request) : planned(request));
     } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid rules")
-          .with("problems", e.problems().stream().map(Object::toString).toList());
+      throw MonitoringRequest.invalid("rules", e);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "require: " + e.getMessage());
+      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
-  private Scenario scenario(TuneOrder order) {
-    ScenarioFolder.Named named = scenarios.resolve(order.scenario()).under(order.model());
-    Scenario scenario = founder.read(named);
-    if (Experiment.byClass(scenario).faults().isEmpty()) {
+  private TuningOrder inScenario(TuningRequest request) throws BadFileException {
+    if (request.faults() != null) {
+      throw new Problem(
+          StatusCodes.BAD_REQUEST, "faults selects automatic faults; remove it or the scenario");
+    }
+    ScenarioFolder.Named named = scenarios.resolve(request.scenario()).under(request.model());
+    Scenario scenario = founder.read(named, request.monitoring());
+    Inputs inputs = Inputs.read(request, scenario, scenario.model());
+    Experiment experiment = Experiment.byClass(scenario);
+    if (experiment.faults().isEmpty()) {
       throw new Problem(
           StatusCodes.BAD_REQUEST,
           "the scenario has no faults to detect; add a fault to its timeline");
     }
-    return scenario;
+    return inputs.order(
+        Tuner.Setup.of(inputs.book(), List.of(experiment), request.seeds()),
+        Optional.empty(),
+        Map.of(scenario.name(), named.text()));
   }
 
-  private static Seeds seeds(TuneOrder order) {
-    long first = order.firstSeed() == null ? 1 : order.firstSeed();
-    long last = order.lastSeed() == null ? first + 19 : order.lastSeed();
-    long count = last - first + 1;
-    if (count < 2 || count > MOST_SEEDS) {
-      throw new Problem(
-              StatusCodes.BAD_REQUEST,
-              "seed range %d..%d has size %d; expected 2 to %d seeds"
-                  .formatted(first, last, count, MOST_SEEDS))
-          .with("limit", MOST_SEEDS);
+  private static TuningOrder planned(TuningRequest request) throws BadFileException {
+    Model model = Objects.requireNonNullElse(Founder.model(request.model()), Model.DEFAULT);
+    Inputs inputs = Inputs.read(request, request.monitoring().referenceScenario(), model);
+    TuningPlan plan =
+        TuningPlan.of(inputs.book(), inputs.old(), inputs.profile(), model)
+            .only(Objects.requireNonNullElse(request.faults(), List.of()));
+    return inputs.order(
+        plan.setup(inputs.book(), request.seeds()),
+        Optional.of(plan),
+        plan.scenarios().stream()
+            .collect(Collectors.toMap(PlannedScenario::name, PlannedScenario::text)));
+  }
+
+  /** The parsed files of a request. */
+  private record Inputs(
+      TuningRequest stored,
+      Model model,
+      MonitoringProfile profile,
+      MonitoringSetup monitoring,
+      RuleBook book,
+      Optional<RuleBook> old) {
+
+    static Inputs read(TuningRequest request, Scenario scenario, Model model)
+        throws BadFileException {
+      TuningRequest stored = request.stored(model);
+      MonitoringSetup monitoring = stored.monitoring().read(scenario);
+      Routing routing = monitoring.routing().orElseGet(model::routing);
+      Optional<RuleBook> old = Optional.empty();
+      if (stored.against() != null) {
+        MonitoringRequest against = new MonitoringRequest(stored.against(), null, null);
+        old = Optional.of(RuleBook.of(against.read("against", scenario).rules(), routing));
+      }
+      return new Inputs(
+          stored,
+          model,
+          scenario.monitoring(),
+          monitoring,
+          RuleBook.of(monitoring.rules(), routing),
+          old);
     }
-    return Seeds.of(first, last);
+
+    TuningOrder order(Tuner.Setup setup, Optional<TuningPlan> plan, Map<String, String> texts) {
+      return new TuningOrder(
+          Bodies.text(stored),
+          model,
+          profile,
+          monitoring,
+          old.map(setup::against).orElse(setup).rates(stored.rates()),
+          stored.gate(),
+          plan,
+          texts);
+    }
   }
 
   private static String id(Call call) {

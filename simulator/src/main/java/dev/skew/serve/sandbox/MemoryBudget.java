@@ -1,10 +1,12 @@
 package dev.skew.serve.sandbox;
 
 import com.typesafe.config.Config;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.sandbox.SandboxException.Kind;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,13 +48,18 @@ public final class MemoryBudget {
 
   /** Why a scenario is too large to start; empty if it fits. */
   public Optional<String> refusal(Scenario scenario) {
-    long bytes = MemoryEstimate.initialBytes(scenario);
+    return refusal(scenario, List.of());
+  }
+
+  /** The same with these rules. */
+  public Optional<String> refusal(Scenario scenario, List<RuleGroup> rules) {
+    long bytes = MemoryEstimate.initialBytes(scenario, rules);
     return bytes > sandboxBytes ? Optional.of(tooLarge(bytes)) : Optional.empty();
   }
 
   private String tooLarge(long bytes) {
     return ("the simulation needs about %d MiB, and skew.limits.sandbox-memory is %d MiB;"
-            + " use fewer nodes, keys or requests, or raise the limit and the heap (-Xmx)")
+            + " use fewer nodes, keys, requests or rules, or raise the limit and the heap (-Xmx)")
         .formatted((bytes >> 20) + 1, sandboxBytes >> 20);
   }
 

@@ -2,9 +2,11 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology.Role;
 import dev.skew.rehearse.scenario.Workload;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Predicts the heap of a sandbox from its scenario. Sizes are those of a 64-bit JVM with compressed
@@ -28,13 +30,17 @@ public final class MemoryEstimate {
   private static final long CLIENT_BYTES = 3_000;
   private static final long SESSION_BYTES = 400;
   private static final long SERIES_BYTES = 600;
+  private static final long LABEL_BYTES = 8;
   private static final long CONNECTION_BYTES = 650;
 
   private MemoryEstimate() {}
 
   /** The heap that a sandbox needs for its first 15 virtual seconds. Builds nothing. */
   public static long initialBytes(Scenario scenario) {
-    double bytes = fixedBytes(scenario) + BUILT_IN_RULES_BYTES + series(scenario) * SERIES_BYTES;
+    double bytes =
+        fixedBytes(scenario)
+            + BUILT_IN_RULES_BYTES
+            + series(scenario) * (SERIES_BYTES + extraLabels(scenario) * LABEL_BYTES);
     double etcd = count(scenario, Role.ETCD);
     double stores = count(scenario, Role.STORE);
     double storeRequests = 0;
@@ -47,6 +53,20 @@ public final class MemoryEstimate {
     double connections =
         3 * etcd * etcd + distinct(stores * stores, 6 * storeRequests + 3 * stores * START_SECONDS);
     return (long) (bytes + connections * CONNECTION_BYTES + 20 * stores * stores);
+  }
+
+  /** The same with rules that may be larger than the built-in ones. */
+  static long initialBytes(Scenario scenario, List<RuleGroup> rules) {
+    return initialBytes(scenario) + Math.max(0, ruleBytes(rules) - BUILT_IN_RULES_BYTES);
+  }
+
+  /** An upper estimate of the labels that the profile adds to a series. */
+  private static int extraLabels(Scenario scenario) {
+    return Stream.of(ScrapeJob.values())
+        .map(scenario.monitoring()::job)
+        .mapToInt(job -> job.labels().size() + job.relabeling().size())
+        .max()
+        .orElse(0);
   }
 
   /** What does not change during a run: the actor system, nodes, sessions and key tables. */

@@ -3,8 +3,10 @@ package dev.skew.serve.sandbox;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.pager.Routing;
 import dev.skew.observe.table.Table;
 import dev.skew.rehearse.drill.DrillWatch;
 import dev.skew.rehearse.runbook.Checklists;
@@ -15,6 +17,8 @@ import dev.skew.rehearse.scene.LinkRecorder;
 import dev.skew.rehearse.scene.MessageTap;
 import dev.skew.rehearse.scene.SceneRecorder;
 import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Monitoring;
@@ -50,7 +54,8 @@ public final class World implements AutoCloseable {
   private final RunRequest request;
   private final Consumer<Checkpoint> checkpoints;
   private final List<Integer> injections;
-  private final List<RuleGroup> rules;
+  private final MonitoringSetup setup;
+  private final Routing routing;
   private final Monitoring monitoring;
   private final SiteRecorder site;
   private final DrillWatch drill;
@@ -70,6 +75,7 @@ public final class World implements AutoCloseable {
   private @Nullable LinkRecorder links;
   private Checkpoint checkpoint = new Checkpoint(0, 0, "");
   private @Nullable Report report;
+  private Handling shellHandling = Handling.NONE;
 
   /** A fault or an operator's act, begun, ended, refused or answered. */
   public record Happened(long atNanos, FaultEvent event) {}
@@ -86,15 +92,16 @@ public final class World implements AutoCloseable {
   World(
       RunRequest request,
       List<Integer> injections,
-      List<RuleGroup> rules,
+      MonitoringSetup setup,
       List<Runbook> runbooks,
       long wallMillis,
       Consumer<Checkpoint> checkpoints) {
     this.request = request;
     this.checkpoints = checkpoints;
     this.injections = new ArrayList<>(injections);
-    this.rules = List.copyOf(rules);
-    this.monitoring = new Monitoring(request, rules);
+    this.setup = setup;
+    this.routing = setup.routing().orElseGet(request.scenario().model()::routing);
+    this.monitoring = setup.monitoring(request);
     this.site = new SiteRecorder(request.scenario());
     this.drill = new DrillWatch(request);
     injections.forEach(drill::injects);
@@ -103,7 +110,8 @@ public final class World implements AutoCloseable {
     this.byWallClock = prometheus(clock);
     this.byOwnClock = prometheus(ClockMap.absolute());
     this.fixedBytes =
-        MemoryEstimate.fixedBytes(request.scenario()) + MemoryEstimate.ruleBytes(rules);
+        MemoryEstimate.fixedBytes(request.scenario())
+            + MemoryEstimate.ruleBytes(setup.rules().groups());
     this.run = Run.begin(request, new Watch());
   }
 
@@ -171,7 +179,12 @@ public final class World implements AutoCloseable {
 
     @Override
     public List<RuleGroup> ruleGroups() {
-      return rules;
+      return setup.rules().groups();
+    }
+
+    @Override
+    public Optional<AlertingConfig> alerting() {
+      return Optional.of(setup.alerting());
     }
   }
 
@@ -196,9 +209,21 @@ public final class World implements AutoCloseable {
     return List.copyOf(injections);
   }
 
-  /** The rules that watch it. */
-  public List<RuleGroup> rules() {
-    return rules;
+  /** Its rules, routing and profile. */
+  public MonitoringSetup setup() {
+    return setup;
+  }
+
+  /** The given routing, or the default of the model. */
+  public Routing routing() {
+    return routing;
+  }
+
+  /** The alerts and notifications up to a time, with the silences applied. */
+  public AlertHistory alerts(Handling handling, long untilNanos) {
+    long start = monitoring.millisAt(0);
+    return monitoring.alerts(
+        routing, handling.silences().stream().map(each -> each.at(start)).toList(), untilNanos);
   }
 
   public long nowNanos() {
@@ -282,7 +307,16 @@ public final class World implements AutoCloseable {
 
   /** The shell of a session, which begins with the first line in it. */
   public Shell shell(String session) {
-    return shells.computeIfAbsent(session, begun -> new Shell(site, monitoring, checklists));
+    return shells.computeIfAbsent(
+        session,
+        begun ->
+            new Shell(site, monitoring, checklists, atNanos -> alerts(shellHandling, atNanos)));
+  }
+
+  /** The same, after updating the silences that shells see. */
+  public Shell shell(String session, Handling handling) {
+    shellHandling = handling;
+    return shell(session);
   }
 
   /** The last whole second, by whose hash two histories can be compared. */
@@ -306,7 +340,9 @@ public final class World implements AutoCloseable {
     for (RuleStatus rule : monitoring.rules()) {
       for (RuleStatus.Alert each : rule.alerts()) {
         if (each.state() == AlertState.FIRING) {
-          Instant since = Instant.ofEpochMilli(clock.toWall(each.activeAtMillis()));
+          // Alertmanager counts group_wait from this time.
+          long firedAtMillis = each.activeAtMillis() + ((Rule.Alerting) rule.rule()).forMillis();
+          Instant since = Instant.ofEpochMilli(clock.toWall(firedAtMillis));
           alerts.add(new Firing.Alert(each.labels(), each.annotations(), since));
         }
       }

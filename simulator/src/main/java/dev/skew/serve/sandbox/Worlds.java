@@ -1,8 +1,6 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.Model;
@@ -17,7 +15,6 @@ import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.FaultSyntaxException;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,11 +77,12 @@ public final class Worlds {
       return Optional.empty();
     }
     try {
-      rules(plan);
+      Scenario scenario = scenario(plan);
+      MonitoringSetup setup = setup(plan, scenario);
       for (SandboxState.Given given : state.commands()) {
         FaultGrammar.parse(given.command().line());
       }
-      return budget.refusal(scenario(plan));
+      return budget.refusal(scenario, setup.rules().groups());
     } catch (FaultSyntaxException e) {
       return Optional.of("a stored command is invalid: " + e.getMessage());
     } catch (RuntimeException e) {
@@ -119,11 +117,12 @@ public final class Worlds {
   }
 
   private World world(Plan plan, SandboxState state, Consumer<Checkpoint> checkpoints) {
+    RunRequest request = request(plan, state);
     World world =
         new World(
-            request(plan, state),
+            request,
             state.injections(),
-            rules(plan),
+            setup(plan, request.scenario()),
             RunbookPack.standardWith(runbooks),
             clock.millis(),
             checkpoints);
@@ -143,30 +142,25 @@ public final class Worlds {
       Scenario whole =
           ScenarioReader.read(plan.scenarioFile(), plan.scenarioText(), Model.of(plan.model()));
       RunRequest undisturbed = RunRequest.of(whole, plan.seed());
-      return omission.names().isEmpty()
-          ? whole
-          : Fork.of(undisturbed, omission.atNanos(), List.of(), omission.names())
-              .request()
-              .scenario();
+      return plan.monitoring()
+          .applyTo(
+              omission.names().isEmpty()
+                  ? whole
+                  : Fork.of(undisturbed, omission.atNanos(), List.of(), omission.names())
+                      .request()
+                      .scenario());
+    } catch (BadFileException e) {
+      throw new IllegalStateException("the stored profile is invalid: " + e.getMessage(), e);
     } catch (ScenarioException | ForkException e) {
       throw new IllegalStateException("the stored scenario is invalid: " + e.getMessage(), e);
     }
   }
 
-  private static List<RuleGroup> rules(Plan plan) {
-    List<Plan.RuleText> files =
-        plan.ruleText().isEmpty()
-            ? plan.builtInRules()
-            : List.of(new Plan.RuleText("rules", plan.ruleText()));
-    if (files.isEmpty()) {
-      return Model.of(plan.model()).rules();
-    }
+  private static MonitoringSetup setup(Plan plan, Scenario scenario) {
+    MonitoringFiles files = plan.monitoring();
     try {
-      List<RuleGroup> groups = new ArrayList<>();
-      for (Plan.RuleText each : files) {
-        groups.addAll(RuleFile.read(each.file(), each.text(), RuleFile.Dialect.DEFAULT).groups());
-      }
-      return groups;
+      return (files.rules().isEmpty() ? files.withRules(plan.builtInRules()) : files)
+          .read(scenario);
     } catch (BadFileException e) {
       throw new IllegalStateException("the stored rules are invalid: " + e.getMessage(), e);
     }

@@ -3,10 +3,14 @@ package dev.skew.serve.sweep;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.ledger.LedgerJson;
+import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.serve.sandbox.MonitoringNotes;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /** The status documents of jobs, as they are served and stored. */
 final class JobJson {
@@ -16,7 +20,7 @@ final class JobJson {
 
   private JobJson() {}
 
-  static String of(SweepProgress progress) {
+  static String of(SweepProgress progress, SweepOrder order) {
     return object(
         json -> {
           json.writeStringField("id", progress.id());
@@ -27,7 +31,21 @@ final class JobJson {
           json.writeNumberField("failed", progress.failed());
           json.writeObjectField("firstFailingSeed", progress.firstFailingSeed());
           json.writeBooleanField("over", progress.isOver());
+          monitoring(json, order.workloads().get(0).monitoring());
+          order.notes().writeTo(json);
         });
+  }
+
+  private static void monitoring(JsonGenerator json, MonitoringFiles files) throws IOException {
+    if (!files.rules().isEmpty()) {
+      json.writeObjectField("rules", files.sources());
+    }
+    if (!files.routing().isEmpty()) {
+      json.writeStringField("routing", files.routing());
+    }
+    if (!files.profile().isEmpty()) {
+      json.writeStringField("profile", files.profile());
+    }
   }
 
   static String of(TradeProgress progress) {
@@ -50,25 +68,33 @@ final class JobJson {
   }
 
   static String of(TuningProgress progress) {
+    TuningOrder order = progress.order();
     return object(
         json -> {
           json.writeStringField("id", progress.id());
-          json.writeNumberField("model", progress.model());
+          json.writeNumberField("model", order.model().number());
           json.writeFieldName("order");
-          json.writeRawValue(progress.order());
-          json.writeStringField("scenario", progress.scenario());
-          json.writeNumberField("seeds", progress.seeds());
-          json.writeNumberField("done", progress.done());
+          json.writeRawValue(order.asked());
+          order.monitoring().notes().writeTo(json);
+          json.writeStringField("scenario", order.scenarioNames());
+          json.writeNumberField("seeds", order.seeds());
+          json.writeNumberField("done", progress.seedsDone());
+          json.writeNumberField("runs", progress.runs());
+          json.writeNumberField("runsDone", progress.runsDone());
           json.writeBooleanField("over", progress.isOver());
           json.writeObjectField("problem", progress.problem());
           TuningProgress.Outcome outcome = progress.outcome();
           json.writeFieldName("result");
           json.writeRawValue(outcome == null ? "null" : outcome.report());
-          json.writeStringField("better", outcome == null ? null : outcome.better());
+          List<RuleSource> better = outcome == null ? List.of() : outcome.better();
+          json.writeStringField("better", better.size() == 1 ? better.get(0).text() : null);
+          json.writeObjectField("betterFiles", better);
+          json.writeObjectField(
+              "reproductions", outcome == null ? List.of() : outcome.reproductions());
         });
   }
 
-  static String of(SearchProgress progress) {
+  static String of(SearchProgress progress, MonitoringNotes notes) {
     return object(
         json -> {
           json.writeStringField("id", progress.id());
@@ -76,6 +102,7 @@ final class JobJson {
           json.writeFieldName("order");
           json.writeRawValue(progress.order());
           json.writeNumberField("runs", progress.asked());
+          notes.writeTo(json);
           json.writeBooleanField("over", progress.isOver());
           json.writeStringField("problem", progress.problem());
           json.writeFieldName("result");
@@ -84,11 +111,11 @@ final class JobJson {
   }
 
   @FunctionalInterface
-  private interface Fields {
+  interface Fields {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  private static String object(Fields fields) {
+  static String object(Fields fields) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();

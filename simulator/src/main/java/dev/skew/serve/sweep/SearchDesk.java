@@ -1,5 +1,6 @@
 package dev.skew.serve.sweep;
 
+import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sandbox.Sent;
 import dev.skew.serve.sweep.JobStore.Resource;
 import dev.skew.serve.sweep.JobStore.Row;
@@ -30,6 +31,7 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
 
   private final AtomicBoolean isWanted;
   private final Consumer<List<Row>> onFinished;
+  private final MonitoringNotes notes;
   private SearchProgress progress;
 
   /**
@@ -38,17 +40,22 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
    * @param isWanted is looked at by the worker
    */
   static Behavior<Command> create(
-      SearchProgress first, AtomicBoolean isWanted, Consumer<List<Row>> onFinished) {
-    return Behaviors.setup(context -> new SearchDesk(context, first, isWanted, onFinished));
+      SearchProgress first,
+      MonitoringNotes notes,
+      AtomicBoolean isWanted,
+      Consumer<List<Row>> onFinished) {
+    return Behaviors.setup(context -> new SearchDesk(context, first, notes, isWanted, onFinished));
   }
 
   private SearchDesk(
       ActorContext<Command> context,
       SearchProgress first,
+      MonitoringNotes notes,
       AtomicBoolean isWanted,
       Consumer<List<Row>> onFinished) {
     super(context);
     this.progress = first;
+    this.notes = notes;
     this.isWanted = isWanted;
     this.onFinished = onFinished;
   }
@@ -68,7 +75,7 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
   }
 
   private Behavior<Command> answer(ActorRef<JobReply> replyTo) {
-    replyTo.tell(new JobReply(progress.isOver(), JobJson.of(progress)));
+    replyTo.tell(new JobReply(progress.isOver(), JobJson.of(progress, notes)));
     return this;
   }
 
@@ -80,7 +87,7 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
   private Behavior<Command> onKnown(Known known) {
     progress = known.progress();
     if (progress.isOver()) {
-      onFinished.accept(List.of(Row.of(Resource.STATUS, JobJson.of(progress))));
+      onFinished.accept(List.of(Row.of(Resource.STATUS, JobJson.of(progress, notes))));
     }
     return this;
   }

@@ -2,6 +2,7 @@ package dev.skew.serve.sweep;
 
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.SearchRequest;
+import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sweep.JobStore.Query;
 import dev.skew.serve.sweep.JobStore.Resource;
 import java.util.concurrent.CompletionStage;
@@ -33,12 +34,13 @@ public final class Searches {
    * @param scenario that the request's text says
    */
   public CompletionStage<?> begin(
-      String id, String order, SearchRequest request, Scenario scenario) {
+      String id, String order, SearchRequest request, Scenario scenario, MonitoringNotes notes) {
     AtomicBoolean isWanted = new AtomicBoolean(true);
     SearchProgress first =
         new SearchProgress(id, scenario.model().number(), order, request.runs(), false, null, null);
     return jobs.begin(
-            SearchDesk.keyOf(id), onFinished -> SearchDesk.create(first, isWanted, onFinished))
+            SearchDesk.keyOf(id),
+            onFinished -> SearchDesk.create(first, notes, isWanted, onFinished))
         .thenAccept(
             desk ->
                 worker.tell(new SearchWorker.Work(id, order, request, scenario, isWanted, desk)));

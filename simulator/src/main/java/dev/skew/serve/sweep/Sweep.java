@@ -188,7 +188,7 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
 
   private Stream<Row> rows(Resource resource) {
     return switch (resource) {
-      case STATUS -> Stream.of(Row.of(resource, JobJson.of(progress())));
+      case STATUS -> Stream.of(Row.of(resource, JobJson.of(progress(), order)));
       case LEDGER -> Stream.of(Row.of(resource, JobJson.of(price())));
       case SCENARIO -> Stream.of(Row.of(resource, order.workloads().get(0).text()));
       case RUNS -> runs.values().stream().map(run -> new Row(resource, !run.passed(), run.json()));

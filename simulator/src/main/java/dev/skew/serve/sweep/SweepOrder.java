@@ -1,5 +1,6 @@
 package dev.skew.serve.sweep;
 
+import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param trade whose two workloads they are; null where nothing is to be priced
  */
 record SweepOrder(
-    String id, List<Workload> workloads, long firstSeed, long lastSeed, @Nullable Trade trade) {
+    String id,
+    List<Workload> workloads,
+    long firstSeed,
+    long lastSeed,
+    @Nullable Trade trade,
+    MonitoringNotes notes) {
 
   SweepOrder {
     workloads = List.copyOf(workloads);

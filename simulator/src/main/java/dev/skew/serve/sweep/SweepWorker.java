@@ -4,22 +4,27 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.ledger.Tally;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.RunJson;
+import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.Sent;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -128,15 +133,17 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
     beganNanos = System.nanoTime();
     tally = new Tally();
     try {
+      Workload workload = work.workload();
+      MonitoringFiles files = workload.monitoring();
+      Scenario scenario =
+          files.applyTo(
+              ScenarioReader.read(workload.file(), workload.text(), Model.of(workload.model())));
       return Run.begin(
-          RunRequest.of(
-              ScenarioReader.read(
-                  work.workload().file(),
-                  work.workload().text(),
-                  Model.of(work.workload().model())),
-              work.seed()),
-          tally);
-    } catch (ScenarioException e) {
+          RunRequest.of(scenario, work.seed()),
+          files.equals(MonitoringFiles.NONE)
+              ? tally
+              : new Listeners(List.of(tally, files.read(scenario).alerting())));
+    } catch (ScenarioException | BadFileException e) {
       throw new IllegalStateException("a sweep was begun of a scenario that cannot be read", e);
     }
   }

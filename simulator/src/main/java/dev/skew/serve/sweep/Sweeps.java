@@ -1,5 +1,6 @@
 package dev.skew.serve.sweep;
 
+import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sweep.JobStore.Query;
 import dev.skew.serve.sweep.JobStore.Resource;
 import java.util.List;
@@ -36,14 +37,21 @@ public final class Sweeps {
    * @param id under which it is found
    * @param lastSeed included
    */
-  public CompletionStage<?> begin(String id, Workload workload, long firstSeed, long lastSeed) {
-    return begin(new SweepOrder(id, List.of(workload), firstSeed, lastSeed, null));
+  public CompletionStage<?> begin(
+      String id, Workload workload, long firstSeed, long lastSeed, MonitoringNotes notes) {
+    return begin(new SweepOrder(id, List.of(workload), firstSeed, lastSeed, null, notes));
   }
 
   /** Begins to price a decision: a sweep over both of its workloads. */
   public CompletionStage<?> begin(String id, Trade trade, long firstSeed, long lastSeed) {
     return begin(
-        new SweepOrder(id, List.of(trade.without(), trade.with()), firstSeed, lastSeed, trade));
+        new SweepOrder(
+            id,
+            List.of(trade.without(), trade.with()),
+            firstSeed,
+            lastSeed,
+            trade,
+            MonitoringNotes.NONE));
   }
 
   private CompletionStage<?> begin(SweepOrder order) {
@@ -82,12 +90,11 @@ public final class Sweeps {
     return jobs.read(Sweep.keyOf(id), Query.of(Resource.STATUS), Sweep.Cancel::new);
   }
 
-  /** Begins to judge rules, one seed after the other on this server. */
-  public CompletionStage<?> begin(TuningOrder order) {
+  /** Begins to judge rules, one run after the other on this server. */
+  public CompletionStage<?> begin(String id, TuningRun run) {
     Executor blocking =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
-    return jobs.begin(
-        Tuner.keyOf(order.id()), onFinished -> Tuner.create(order, blocking, onFinished));
+    return jobs.begin(Tuner.keyOf(id), onFinished -> Tuner.create(id, run, blocking, onFinished));
   }
 
   /** How far a tuning is, and what came of it. */

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.jspecify.annotations.Nullable;
 
-/** Sees to one tuning, seed after seed, and keeps its report. */
+/** Sees to one tuning, run after run, and keeps its report. */
 final class Tuner extends AbstractBehavior<Tuner.Command> {
 
   sealed interface Command {}
@@ -29,16 +29,18 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
   /** Begin no more seeds, and say how far it was. */
   record Cancel(ActorRef<JobReply> replyTo) implements Command, Sent {}
 
-  /** A seed is done; the last one brings the report. */
+  /** A run is done; the last one brings the report. */
   private record Lived(Optional<Outcome> report) implements Command {}
 
   private record Failed(Throwable cause) implements Command {}
 
+  private final String id;
   private final TuningOrder order;
+  private final int runs;
   private final Executor blocking;
   private final Consumer<List<Row>> onFinished;
   private @Nullable TuningRun run;
-  private long done;
+  private int done;
   private boolean isOver;
   private @Nullable String problem;
   private @Nullable Outcome outcome;
@@ -49,20 +51,23 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
    * @param blocking where seeds are lived through
    */
   static Behavior<Command> create(
-      TuningOrder order, Executor blocking, Consumer<List<Row>> onFinished) {
-    return Behaviors.setup(context -> new Tuner(context, order, blocking, onFinished));
+      String id, TuningRun run, Executor blocking, Consumer<List<Row>> onFinished) {
+    return Behaviors.setup(context -> new Tuner(context, id, run, blocking, onFinished));
   }
 
   private Tuner(
       ActorContext<Command> context,
-      TuningOrder order,
+      String id,
+      TuningRun run,
       Executor blocking,
       Consumer<List<Row>> onFinished) {
     super(context);
-    this.order = order;
+    this.id = id;
+    this.order = run.order();
+    this.runs = run.runs();
     this.blocking = blocking;
     this.onFinished = onFinished;
-    goOn(new TuningRun(order));
+    goOn(run);
   }
 
   /** Where one tuning is found, from any server. */
@@ -93,7 +98,7 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
     if (current == null) {
       return this; // cancelled in the meantime
     }
-    done++;
+    done = Math.min(done + 1, runs);
     if (lived.report().isPresent()) {
       outcome = lived.report().get();
       end(null);
@@ -104,8 +109,8 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
   }
 
   private Behavior<Command> onFailed(Failed failed) {
-    getContext().getLog().error("tuning {} failed", order.id(), failed.cause());
-    end("the run with seed %d failed; see the server log".formatted(order.seeds().first() + done));
+    getContext().getLog().error("tuning {} failed", id, failed.cause());
+    end("run %d of %d failed; see the server log".formatted(done + 1, runs));
     return this;
   }
 
@@ -124,22 +129,12 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
   }
 
   private Behavior<Command> tell(ActorRef<JobReply> asker) {
-    asker.tell(new JobReply(isOver, status()));
+    // A result is read from the store, and may not fit in a message between servers.
+    asker.tell(new JobReply(isOver, isOver ? "" : status()));
     return this;
   }
 
   private String status() {
-    long seeds = order.seeds().last() - order.seeds().first() + 1;
-    return JobJson.of(
-        new TuningProgress(
-            order.id(),
-            order.scenario().model().number(),
-            order.asked(),
-            order.scenario().name(),
-            seeds,
-            done,
-            isOver,
-            problem,
-            outcome));
+    return JobJson.of(new TuningProgress(id, order, runs, done, isOver, problem, outcome));
   }
 }

@@ -1,36 +1,43 @@
 package dev.skew.serve.sweep;
 
-import dev.skew.observe.alert.RuleFile;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.tune.Requirement;
-import dev.skew.rehearse.tune.RuleBook;
-import dev.skew.rehearse.tune.Tuning.Seeds;
-import java.util.List;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.Gate;
+import dev.skew.rehearse.tune.Tuner.Setup;
+import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Which rules are judged by which futures.
+ * The inputs of a tuning job.
  *
- * @param id by which the tuning is found
- * @param asked the order as it was given, as JSON
- * @param text of the file
- * @param book the rules of the file
- * @param old an earlier version of them, to compare with
- * @param isByPages whether what people are told counts, and not when alerts fire
+ * @param asked the request without credentials, as JSON
+ * @param plan empty if the request named a scenario
+ * @param scenarioTexts the file of each scenario, by name
  */
 public record TuningOrder(
-    String id,
     String asked,
-    String text,
-    RuleFile file,
-    RuleBook book,
-    Optional<RuleBook> old,
-    Scenario scenario,
-    Seeds seeds,
-    List<Requirement> requirements,
-    boolean isByPages) {
+    Model model,
+    MonitoringProfile profile,
+    MonitoringSetup monitoring,
+    Setup setup,
+    Gate gate,
+    Optional<TuningPlan> plan,
+    Map<String, String> scenarioTexts) {
 
   public TuningOrder {
-    requirements = List.copyOf(requirements);
+    scenarioTexts = Map.copyOf(scenarioTexts);
+  }
+
+  String scenarioNames() {
+    return setup.experiments().stream()
+        .map(each -> each.scenario().name())
+        .collect(Collectors.joining(", "));
+  }
+
+  long seeds() {
+    return setup.seeds().last() - setup.seeds().first() + 1;
   }
 }

@@ -1,33 +1,34 @@
 package dev.skew.serve.sweep;
 
+import dev.skew.observe.alert.RuleSource;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How far a tuning is.
  *
- * @param order as it was given, as JSON
- * @param seeds how many there are, each of which is lived through twice
- * @param isOver whether nothing more will be done
  * @param problem why it ended without a result; null while there is none
- * @param outcome null until all seeds are done
+ * @param outcome null until all runs are done
  */
 record TuningProgress(
     String id,
-    int model,
-    String order,
-    String scenario,
-    long seeds,
-    long done,
+    TuningOrder order,
+    int runs,
+    int runsDone,
     boolean isOver,
     @Nullable String problem,
     @Nullable Outcome outcome) {
 
+  /** The progress in proportion to the number of seeds. */
+  long seedsDone() {
+    return outcome == null ? order.seeds() * runsDone / Math.max(1, runs) : order.seeds();
+  }
+
   /**
-   * What came of it.
+   * The result.
    *
    * @param report as {@code skew tune --format json} has it
-   * @param better the rules with all that is recommended; null where there is nothing, or where the
-   *     form of the file leaves no room for it
+   * @param better the rule files with the recommendations; empty if none could be applied
    */
-  public record Outcome(String report, @Nullable String better) {}
+  record Outcome(String report, List<RuleSource> better, List<Reproduction> reproductions) {}
 }

@@ -3,11 +3,6 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.Error;
-import com.networknt.schema.InputFormat;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.http.Endpoint.Access;
@@ -130,7 +125,8 @@ class ContractTest {
         server
             .post(
                 "/api/tunings",
-                "{\"scenario\": \"time-jump\", \"lastSeed\": 2, \"rules\":"
+                "{\"faults\": [\"etcd-member-down\"], \"baseline\": \"off,pause=1\","
+                    + " \"lastSeed\": 2, \"rules\":"
                     + " \"groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]\"}")
             .get("id")
             .asText();
@@ -179,7 +175,7 @@ class ContractTest {
   private void check(DocumentedCall call) {
     if (call.operation().at("/requestBody/content").has("application/json")) {
       JsonNode schema = call.operation().at("/requestBody/content/application~1json/schema");
-      assertThat(errors(schema, call.body())).as("the example").isEmpty();
+      assertThat(Contract.errors(schema, call.body())).as("the example").isEmpty();
     }
 
     HttpResponse<String> answer = server.ask(call.method(), call.path(), call.body(), "");
@@ -193,7 +189,7 @@ class ContractTest {
       assertThat(response.get("content").has(type)).as(type).isTrue();
       if (type.equals("application/json")) {
         JsonNode schema = response.get("content").get(type).get("schema");
-        assertThat(errors(schema, answer.body())).as(answer.body()).isEmpty();
+        assertThat(Contract.errors(schema, answer.body())).as(answer.body()).isEmpty();
       }
     }
   }
@@ -204,29 +200,8 @@ class ContractTest {
       HttpResponse<String> answer = server.ask("POST", "/api/sandboxes", body, "");
 
       assertThat(answer.statusCode()).isEqualTo(400);
-      assertThat(errors(api.document().at("/components/schemas/Problem"), answer.body())).isEmpty();
+      assertThat(Contract.errors(api.document().at("/components/schemas/Problem"), answer.body()))
+          .isEmpty();
     }
-  }
-
-  private List<String> errors(JsonNode schema, String body) {
-    ObjectNode whole = schema.deepCopy();
-    whole.set("$defs", api.document().at("/components/schemas").deepCopy());
-    allowNoMoreFields(whole);
-    return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-        .getSchema(whole.toString().replace("#/components/schemas/", "#/$defs/"), InputFormat.JSON)
-        .validate(body, InputFormat.JSON)
-        .stream()
-        .map(Error::toString)
-        .toList();
-  }
-
-  /** Others may meet more fields in later versions; here, what is not described is an error. */
-  private static void allowNoMoreFields(JsonNode schema) {
-    if (schema instanceof ObjectNode object
-        && object.path("properties").isObject()
-        && !object.has("additionalProperties")) {
-      object.put("additionalProperties", false);
-    }
-    schema.forEach(ContractTest::allowNoMoreFields);
   }
 }

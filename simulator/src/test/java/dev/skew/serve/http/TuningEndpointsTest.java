@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.observe.alert.RuleSource;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,7 +59,7 @@ class TuningEndpointsTest {
 
   @Test
   void rulesAreJudgedAsOnTheCommandLine() {
-    JsonNode begun = begin(Map.of("lastSeed", 8, "require", "recall>=0.95"));
+    JsonNode begun = begin(Map.of("lastSeed", 8, "baseline", "off", "require", "recall>=0.95"));
     String tuning = "/api/tunings/" + begun.get("id").asText();
 
     JsonNode told = server.awaitJob(tuning);
@@ -66,16 +68,39 @@ class TuningEndpointsTest {
     assertThat(told.at("/result/rules/0/silence/reason").asText())
         .startsWith("still pending")
         .endsWith("(for: 5m)");
-    assertThat(told.at("/result/rules/0/advice/after/faults/clock-skew/found").asInt())
-        .isEqualTo(4);
+    assertThat(told.at("/result/rules/0").has("advice")).isFalse();
     assertThat(told.at("/result/required/0/met").asBoolean(true)).isFalse();
     assertThat(told.at("/result/mistakes")).hasSize(8);
     assertThat(told.at("/result/mistakes/0/fault").asText()).isEqualTo("clock-skew");
     assertThat(told.at("/result/mistakes/0/fromSeconds").asInt()).isEqualTo(60);
     assertThat(told.at("/order/rules").asText()).isEqualTo(RULES);
-    assertThat(told.get("better").asText())
-        .startsWith(RULES.substring(0, RULES.indexOf("for:")))
-        .doesNotContain("for: 5m");
+  }
+
+  @Test
+  void aRecommendationIsWrittenToTheFileOfItsRule() {
+    String noisy = "groups: [{name: up, interval: 15s, rules: [{alert: Down, expr: up == 0}]}]\n";
+    List<RuleSource> files =
+        List.of(new RuleSource("clocks.yml", RULES), new RuleSource("up.yml", noisy));
+    String crash = SCENARIO.replace("time jump --by +2s", "node crash");
+
+    JsonNode begun =
+        begin(
+            Map.of(
+                "rules",
+                files,
+                "scenario",
+                crash,
+                "lastSeed",
+                4,
+                "baseline",
+                "off,missed-scrape=5"));
+    JsonNode status = server.awaitJob("/api/tunings/" + begun.get("id").asText());
+
+    assertThat(Contract.errors("Tuning", status)).isEmpty();
+    assertThat(status.at("/result/rules/1/advice/bounds/0/event").asText())
+        .isEqualTo("missed-scrape");
+    assertThat(status.at("/betterFiles/0/text").asText()).isEqualTo(RULES);
+    assertThat(status.at("/betterFiles/1/text").asText()).contains("for: ");
   }
 
   @Test

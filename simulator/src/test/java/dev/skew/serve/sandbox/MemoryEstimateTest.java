@@ -90,7 +90,13 @@ class MemoryEstimateTest {
 
   private static long bytesAfterStart(Scenario scenario, List<RuleGroup> rules) {
     try (World world =
-        new World(RunRequest.of(scenario, 1), List.of(), rules, List.of(), 0, checkpoint -> {})) {
+        new World(
+            RunRequest.of(scenario, 1),
+            List.of(),
+            MonitoringSetup.of(rules),
+            List.of(),
+            0,
+            checkpoint -> {})) {
       world.advanceTo(15 * SimTime.SECOND);
       return world.estimatedBytes();
     }

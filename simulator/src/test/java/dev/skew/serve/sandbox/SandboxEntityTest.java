@@ -61,7 +61,8 @@ class SandboxEntityTest {
           new Plan.Keys("", ""),
           Instant.EPOCH,
           Model.DEFAULT.number(),
-          List.of());
+          List.of(),
+          MonitoringFiles.NONE);
 
   private ActorTestKit kit;
 

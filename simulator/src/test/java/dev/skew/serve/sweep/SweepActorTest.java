@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sweep.JobStore.Query;
 import dev.skew.serve.sweep.JobStore.Resource;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ class SweepActorTest {
 
       database.crash();
       assertThat(outcome(sweeps.progress("a"))).contains("\"over\":false");
-      assertThat(outcome(sweeps.begin("b", new Workload("b", "", 1), 1, 1)))
+      assertThat(outcome(sweeps.begin("b", new Workload("b", "", 1), 1, 1, MonitoringNotes.NONE)))
           .startsWith("the job was not started");
       runSeed();
       assertThat(outcome(sweeps.progress("a")))
@@ -126,7 +127,8 @@ class SweepActorTest {
   }
 
   private static SweepOrder order(long first, long last) {
-    return new SweepOrder("a", List.of(new Workload("a", "", 1)), first, last, null);
+    return new SweepOrder(
+        "a", List.of(new Workload("a", "", 1)), first, last, null, MonitoringNotes.NONE);
   }
 
   private static ActorRef<Sweep.Command> spawn(long first, long last) {

@@ -1,0 +1,99 @@
+package dev.skew.serve.http;
+
+import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
+import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.result.CheckedRules;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** The built-in rule files, and the analysis of {@code skew check}. */
+final class RuleFileEndpoints {
+
+  private final Executor blocking;
+
+  RuleFileEndpoints(Executor blocking) {
+    this.blocking = blocking;
+  }
+
+  List<Endpoint> all() {
+    return List.of(
+        new Endpoint(GET, "/api/rules", Access.SERVER, call -> Answers.now(builtIn())),
+        new Endpoint(
+            POST,
+            "/api/rules/check",
+            Access.SERVER,
+            call ->
+                call.json(MonitoringRequest.class)
+                    .thenApplyAsync(RuleFileEndpoints::check, blocking)));
+  }
+
+  private static HttpResponse builtIn() {
+    List<RuleSource> files =
+        Stream.of(RulePack.values())
+            .map(pack -> new RuleSource(pack.fileName(), pack.text()))
+            .toList();
+    return Bodies.json(
+        json -> {
+          json.writeObjectField("files", files);
+          json.writeObjectField("profiles", MonitoringProfile.BUILT_IN);
+        });
+  }
+
+  private static HttpResponse check(MonitoringRequest request) {
+    request.requireRules();
+    Scenario reference = request.referenceScenario();
+    MonitoringSetup setup = request.read(reference);
+    MonitoringProfile profile = reference.monitoring();
+    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile);
+    return Bodies.json(
+        json -> {
+          findings(json, RuleLint.findings(setup.rules(), lintContext(setup.rules(), profile)));
+          json.writeObjectField("notes", setup.notes().notes());
+          checked.writeCoverage(json, setup.rules());
+          if (setup.routing().isPresent()) {
+            checked.writeDelivery(json, setup.routing().get(), System.currentTimeMillis());
+          }
+        });
+  }
+
+  private static LintContext lintContext(RuleFile rules, MonitoringProfile profile) {
+    Set<String> targetLabels = new TreeSet<>();
+    if (!profile.equals(MonitoringProfile.DEFAULT)) {
+      ReferenceSeries.of(profile).stream()
+          .filter(series -> series.metric().equals("up"))
+          .forEach(series -> targetLabels.addAll(series.names()));
+    }
+    return new LintContext(
+        profile.longestScrapeInterval().toMillis(), rules.groups(), targetLabels);
+  }
+
+  private static void findings(JsonGenerator json, List<Finding> findings) throws IOException {
+    json.writeArrayFieldStart("findings");
+    for (Finding each : findings) {
+      json.writeStartObject();
+      json.writeStringField("check", each.check());
+      json.writeStringField("problem", each.problem().toString());
+      json.writeStringField("better", each.better());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+}

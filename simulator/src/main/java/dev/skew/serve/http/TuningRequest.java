@@ -1,0 +1,128 @@
+package dev.skew.serve.http;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.tune.Gate;
+import dev.skew.rehearse.tune.Requirement;
+import dev.skew.rehearse.tune.RoutineRates;
+import dev.skew.rehearse.tune.Tuning.Seeds;
+import dev.skew.rehearse.tune.TuningPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of {@code POST /api/tunings}; openapi.yaml describes the fields.
+ *
+ * @param alertmanager another name for {@code routing}
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record TuningRequest(
+    @Nullable JsonNode rules,
+    @Nullable JsonNode against,
+    @Nullable String routing,
+    @Nullable String alertmanager,
+    @Nullable String profile,
+    @Nullable String require,
+    @Nullable Boolean allowUntested,
+    @Nullable Boolean allowUndelivered,
+    @Nullable JsonNode baseline,
+    @Nullable JsonNode scenario,
+    @Nullable List<String> faults,
+    @Nullable Long firstSeed,
+    @Nullable Long lastSeed,
+    @Nullable Integer model) {
+
+  private static final long MAX_SEEDS = 1000;
+  private static final int SCENARIO_SEEDS = 20;
+
+  boolean hasScenario() {
+    return scenario != null && !scenario.isNull();
+  }
+
+  MonitoringRequest monitoring() {
+    if (routing != null && alertmanager != null) {
+      throw invalid("routing and alertmanager are two names for one field; send only routing");
+    }
+    return new MonitoringRequest(rules, routing == null ? alertmanager : routing, profile);
+  }
+
+  /** The request as it is stored: with built-in rules included, and without credentials. */
+  TuningRequest stored(Model effective) {
+    String redacted = monitoring().routingWithoutCredentials();
+    return new TuningRequest(
+        RuleField.resolved("rules", rules, effective),
+        RuleField.resolved("against", against, effective),
+        routing == null ? null : redacted,
+        alertmanager == null ? null : redacted,
+        profile,
+        require,
+        allowUntested,
+        allowUndelivered,
+        baseline == null || baseline.isNull() ? null : baseline,
+        hasScenario() ? scenario : null,
+        faults,
+        firstSeed,
+        lastSeed,
+        model);
+  }
+
+  Gate gate() {
+    try {
+      return new Gate(
+          require == null ? List.of() : Requirement.parse(require),
+          monitoring().routing() != null,
+          Boolean.TRUE.equals(allowUntested),
+          Boolean.TRUE.equals(allowUndelivered));
+    } catch (IllegalArgumentException e) {
+      throw invalid("require: " + e.getMessage());
+    }
+  }
+
+  Map<String, Double> rates() {
+    if (baseline == null || baseline.isNull()) {
+      return Map.of();
+    }
+    if (!baseline.isTextual() && !baseline.isObject()) {
+      throw invalid("baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
+    }
+    Map<String, Double> rates = new TreeMap<>();
+    baseline
+        .properties()
+        .forEach(
+            each ->
+                rates.put(
+                    each.getKey(),
+                    each.getValue().isNumber() ? each.getValue().asDouble() : Double.NaN));
+    try {
+      return baseline.isTextual()
+          ? RoutineRates.parse(baseline.asText())
+          : RoutineRates.checked(rates);
+    } catch (IllegalArgumentException e) {
+      throw invalid("baseline: " + e.getMessage());
+    }
+  }
+
+  Seeds seeds() {
+    long first = firstSeed == null ? 1 : firstSeed;
+    long last =
+        lastSeed == null
+            ? first + (hasScenario() ? SCENARIO_SEEDS : TuningPlan.DEFAULT_SEEDS) - 1
+            : lastSeed;
+    long count = last - first + 1;
+    if (count < 2 || count > MAX_SEEDS) {
+      throw invalid(
+              "seed range %d..%d has size %d; expected 2 to %d seeds"
+                  .formatted(first, last, count, MAX_SEEDS))
+          .with("limit", MAX_SEEDS);
+    }
+    return Seeds.of(first, last);
+  }
+
+  private static Problem invalid(String detail) {
+    return new Problem(StatusCodes.BAD_REQUEST, detail);
+  }
+}

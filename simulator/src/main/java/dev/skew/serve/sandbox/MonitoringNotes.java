@@ -1,0 +1,27 @@
+package dev.skew.serve.sandbox;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.observe.alert.SkippedRule;
+import java.io.IOException;
+import java.util.List;
+
+/** What was ignored, approximated or skipped in the files of a request. */
+public record MonitoringNotes(List<String> notes, List<SkippedRule> skippedRules) {
+
+  public static final MonitoringNotes NONE = new MonitoringNotes(List.of(), List.of());
+
+  public MonitoringNotes {
+    notes = List.copyOf(notes);
+    skippedRules = List.copyOf(skippedRules);
+  }
+
+  /** Writes the fields that are not empty. */
+  public void writeTo(JsonGenerator json) throws IOException {
+    if (!notes.isEmpty()) {
+      json.writeObjectField("notes", notes);
+    }
+    if (!skippedRules.isEmpty()) {
+      json.writeObjectField("skippedRules", skippedRules);
+    }
+  }
+}

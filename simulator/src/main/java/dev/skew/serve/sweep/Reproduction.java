@@ -1,0 +1,50 @@
+package dev.skew.serve.sweep;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.Trial;
+import dev.skew.rehearse.tune.Tuning;
+import dev.skew.serve.sandbox.MissedScrape;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of a sandbox request that repeat runs of a tuning.
+ *
+ * @param mistakes indexes of the report's mistakes, which give the seeds
+ * @param scenario the text of a scenario file
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record Reproduction(List<Integer> mistakes, String scenario, @Nullable MissedScrape missedScrape) {
+
+  private record Key(Scenario scenario, Optional<MissedScrape> missedScrape) {}
+
+  /** One for each distinct run that a scenario file can express. */
+  static List<Reproduction> of(TuningOrder order, Tuning tuning) {
+    Map<Key, List<Integer>> mistakes = new LinkedHashMap<>();
+    for (int i = 0; i < tuning.mistakes().size(); i++) {
+      Trial trial = tuning.mistakes().get(i).trial();
+      Optional<MissedScrape> missed =
+          trial
+              .event()
+              .filter(event -> !event.missedScrapes().isEmpty())
+              .map(event -> new MissedScrape(event.fromMillis() / 1000.0, event.missedScrapes()));
+      mistakes.computeIfAbsent(new Key(trial.scenario(), missed), key -> new ArrayList<>()).add(i);
+    }
+    List<Reproduction> all = new ArrayList<>();
+    mistakes.forEach(
+        (key, indexes) -> {
+          String base = Objects.requireNonNull(order.scenarioTexts().get(key.scenario().name()));
+          TrialScenario.text(base, key.scenario())
+              .ifPresent(
+                  text ->
+                      all.add(new Reproduction(indexes, text, key.missedScrape().orElse(null))));
+        });
+    return all;
+  }
+}
