@@ -19,9 +19,10 @@ test(
   { timeout: 120_000 },
   async ({ open }) => {
     const page = await open("/rules");
-    await page.getByLabel("Rule file").selectOption("as-printed.yml");
+    await page.getByLabel("Built-in rules").selectOption("as-printed.yml");
     await choose(page, "time-jump");
     await page.getByLabel("Last seed").fill("2");
+    await routineEvents(page, "off");
 
     await page.getByRole("button", { name: "Evaluate", exact: true }).click();
     await page.getByText("Recall and time to detect").waitFor({ timeout: PATIENCE_MILLIS });
@@ -29,7 +30,11 @@ test(
     const id = idIn(page, "tuning");
     const told = await ask<Answer<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
     const clocks = told.result?.all.faults["clock-skew"];
-    const line = page.getByRole("row").filter({ hasText: "clock-skew" }).first();
+    const line = page
+      .getByRole("region", { name: "Faults", exact: true })
+      .getByRole("row")
+      .filter({ hasText: "clock-skew" })
+      .first();
     expect(clocks?.of).toBe(2);
     expect(await line.innerText()).toContain(`${clocks?.found ?? ""} of 2`);
     const result = page.getByRole("region", { name: "Results" });
@@ -51,7 +56,7 @@ test(
 
 test("blind spots of somebody's own rules are found", { timeout: 120_000 }, async ({ open }) => {
   const page = await open("/rules");
-  const file = page.locator("input[type=file]");
+  const file = page.getByLabel("Alert rule files");
   await file.setInputFiles({
     name: "my.yml",
     mimeType: "text/yaml",
@@ -67,7 +72,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
 
   const told = await ask<Answer<"/api/searches/{search}">>(`/api/searches/${idIn(page, "search")}`);
   const find = told.result?.findings[0];
-  expect(told.order.rules).toBe(UP_ONLY);
+  expect(told.order.rules).toEqual([{ name: "my.yml", text: UP_ONLY }]);
   await page.getByRole("heading", { name: find?.kinds.join(" and ") ?? "?" }).waitFor();
   await everybodyCanUse(page, open, "searched");
 
@@ -77,7 +82,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
 
 test("mistakes in rules are shown where they are", async ({ open }) => {
   const page = await open("/rules");
-  await page.locator("input[type=file]").setInputFiles({
+  await page.getByLabel("Alert rule files").setInputFiles({
     name: "my.yml",
     mimeType: "text/yaml",
     buffer: Buffer.from(UP_ONLY.replace("== 0", "==")),
@@ -89,11 +94,86 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
   await page.locator(".cm-lintRange-error").waitFor();
 });
 
+test(
+  "own files are evaluated under the proposed profile",
+  { timeout: 120_000 },
+  async ({ open }) => {
+    const page = await open("/rules");
+    await page
+      .getByLabel("Alert rule files")
+      .setInputFiles([
+        upload(
+          "up.yml",
+          `groups: [{ name: up, interval: 15s, rules: [{ record: "member:up", expr: 'up{job="kube-etcd"}' }] }]`,
+        ),
+        upload("alerts.yml", UP_ONLY.replace('up{job="etcd"}', "member:up")),
+      ]);
+    await page.getByText("0 of 1 alert can be tested").waitFor();
+    await page
+      .getByLabel("Alertmanager configuration")
+      .setInputFiles(
+        upload(
+          "am.yml",
+          "{ route: { receiver: none }, receivers: [{ name: none }], global: { smtp_auth_password: hunter2 } }",
+        ),
+      );
+    await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
+    await page.getByLabel("Last seed").fill("2");
+    await routineEvents(page, "off,missed-scrape=3");
+
+    await page.getByRole("button", { name: "Evaluate", exact: true }).click();
+    await page.getByRole("button", { name: "Evaluate with this profile" }).click();
+
+    const matrix = page.getByRole("region", { name: "Fault-by-alert matrix" });
+    await matrix.waitFor({ timeout: PATIENCE_MILLIS });
+    expect(await matrix.getByRole("row", { name: /etcd-member-down/ }).innerText()).toContain(
+      "not delivered",
+    );
+    await page.getByRole("heading", { name: "Delivery problems" }).waitFor();
+    await page.getByRole("row", { name: /missed-scrape.*UsersServedBadly: 3/ }).waitFor();
+    expect(await page.getByLabel("Monitoring profile").inputValue()).toBe("kube-prometheus");
+    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("hunter2");
+    await everybodyCanUse(page, open, "matrix");
+
+    await page.getByRole("button", { name: /Reproduce seed \d, missed-scrape/ }).click();
+    await page.waitForURL(/sandboxes/);
+    const alerts = `/api${new URL(page.url()).pathname}`;
+    await expect
+      .poll(async () => (await ask<Answer<"/api/sandboxes/{id}/alerts">>(alerts)).alerts.length, {
+        timeout: PATIENCE_MILLIS,
+      })
+      .toBe(1);
+  },
+);
+
+test("a result stored by an earlier version is shown and reproduced", async ({ open }) => {
+  const page = await open("/rules");
+  await page.route("**/api/tunings/stored", (route) =>
+    route.fulfill({ path: "test/stored-tuning.json" }),
+  );
+
+  await page.goto(`${page.url()}?tuning=stored`);
+
+  await page.getByText("The rules missed every fault.").waitFor();
+  await page.getByRole("button", { name: "Reproduce seed 1, clock-skew" }).click();
+  await page.waitForURL(/sandboxes/);
+  await page.getByText("StoredRule").first().waitFor();
+});
+
 soakTest("a result that is gone says so", async ({ open }) => {
   const page = await open("/rules?tuning=00000000");
 
   await page.getByText("Results are retained for 90 days").waitFor();
 });
+
+function upload(name: string, text: string) {
+  return { name, mimeType: "text/yaml", buffer: Buffer.from(text) };
+}
+
+async function routineEvents(page: Page, rates: string): Promise<void> {
+  await page.getByText("Routine events and requirements").click();
+  await page.getByLabel("Routine events per week").fill(rates);
+}
 
 async function choose(page: Page, scenario: string): Promise<void> {
   await page.getByRole("combobox", { name: "Scenario" }).fill(scenario);

@@ -28,10 +28,10 @@ export interface Pager {
 /** Reads what a pager shows out of all alerts and pages so far. */
 export function pagerOf(told: Told): Pager {
   const pages = told.pages.filter(
-    (page) => page.status === "firing" && page.alerts.some((text) => text.includes(WAKES)),
+    (page) => page.status === "firing" && page.alerts.some((text) => WAKES.test(text)),
   );
   const sent = told.alerts
-    .filter((alert) => alert.state === "firing" && alert.labels["severity"] === "page")
+    .filter((alert) => alert.state === "firing" && WAKES.test(textOf(alert.labels)))
     .flatMap((alert) => {
       const text = textOf(alert.labels);
       const page = pages.find(
@@ -65,7 +65,7 @@ export function pagerOf(told: Told): Pager {
 }
 
 /** Of the alerts in a page, those that wake somebody; others are told to a team in its own time. */
-const WAKES = 'severity="page"';
+const WAKES = /\bseverity="(page|critical)"/;
 
 /** An alert's labels as a page has them. */
 function textOf(labels: Readonly<Record<string, string>>): string {

@@ -3,6 +3,7 @@ import { useLocation } from "wouter";
 import { ask, type Schema } from "../api/client";
 import type { Problem } from "../api/problem";
 import type { Seconds } from "../base/time";
+import { DEFAULT_MONITORING, type Monitoring, requestFields } from "./monitoring";
 import { keepToken, tokenFor } from "./tokens";
 
 /** Virtual seconds a second, unless somebody wants another speed. */
@@ -17,8 +18,8 @@ export interface Start {
   /** Virtual seconds a second; the usual unless given. */
   readonly speed?: number;
   readonly drill?: boolean;
-  /** A rule file to watch it by; the shipped rules unless given. */
-  readonly rules?: string | undefined;
+  readonly missedScrape?: Schema<"MissedScrape">;
+  readonly monitoring?: Monitoring;
   /** The only kind of fault in it, or `none`; all unless given. */
   readonly fault?: string | undefined;
   /** Whether to be on call oneself: nobody waits, and nothing of the truth is kept. */
@@ -39,10 +40,20 @@ export function useStart() {
   const [, navigate] = useLocation();
   return useMutation<{ id: string }, Problem, Start>({
     mutationFn: async (start) => {
-      const { scenario, seed, drill = false, rules, fault, until, alone = false } = start;
+      const { scenario, seed, drill = false, fault, until, alone = false } = start;
       const waits = (drill && !alone) || until !== undefined;
       const speed = waits ? 0 : (start.speed ?? USUAL_SPEED);
-      const body = { scenario, seed, drill, rules, fault, speed, model: start.model };
+      const files = requestFields(start.monitoring ?? DEFAULT_MONITORING);
+      const body = {
+        scenario,
+        seed,
+        drill,
+        ...files,
+        fault,
+        speed,
+        model: start.model,
+        missedScrape: start.missedScrape,
+      };
       const founded = await ask("/api/sandboxes", { body, token: tokenFor("server") }, "post");
       if (alone) {
         keepToken(`sandbox ${founded.id}`, founded.tokens.onCall);

@@ -2,9 +2,10 @@ import { useMutation } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import { type Answer, ask } from "../api/client";
 import type { Problem } from "../api/problem";
+import type { MonitoringFields } from "./monitoring";
 import { tokenFor } from "./tokens";
 
-export interface SweepOrder {
+export interface SweepOrder extends MonitoringFields {
   /** A name, or the text of a scenario file. */
   readonly scenario: string;
   readonly firstSeed: number;

@@ -25,7 +25,7 @@ export function marksOf(problems: readonly Problem[], text: string): Diagnostic[
 /** Reads what a server says of a file: `rules:5:16: groups[0]: is wrong`. */
 export function problemsIn(file: string, lines: readonly string[]): readonly Problem[] {
   return lines.flatMap((each) => {
-    const [, name, line, column, message = ""] = /^([^:]+):(\d+):(\d+): (.*)$/s.exec(each) ?? [];
+    const [, name, line, column, message = ""] = /^(.+?):(\d+):(\d+): (.*)$/s.exec(each) ?? [];
     return name === file ? [{ line: Number(line), column: Number(column), message }] : [];
   });
 }

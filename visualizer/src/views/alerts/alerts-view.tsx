@@ -1,4 +1,5 @@
 import { useAlerts } from "../../state/pager";
+import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Trouble } from "../../widgets/trouble";
 import { ActiveAlerts } from "./active-alerts";
 import styles from "./alerts.module.css";
@@ -22,6 +23,7 @@ export default function AlertsView() {
           acknowledged={heard.acknowledged}
           silences={heard.silences}
         />
+        <MonitoringNotes of={heard} />
         {groups && <RuleList groups={groups} alerts={heard.alerts} />}
       </div>
       <div className={styles.column}>

@@ -1,4 +1,6 @@
+import { useState } from "react";
 import { useSearchParams } from "wouter";
+import { DEFAULT_MONITORING } from "../../state/monitoring";
 import { useScenarios } from "../../state/scenarios";
 import { NEW_SWEEP } from "../../state/sweep";
 import { TokenForm } from "../../widgets/token-form";
@@ -14,6 +16,7 @@ export default function LibraryView() {
   const { data, error, refetch } = useScenarios();
   const [search] = useSearchParams();
   const sweep = search.get("sweep");
+  const [monitoring, setMonitoring] = useState(DEFAULT_MONITORING);
   if (error) {
     return (
       <Trouble problem={error} retry={refetch}>
@@ -32,11 +35,16 @@ export default function LibraryView() {
                 key={search.get("scenario")}
                 scenarios={data.scenarios}
                 scenario={search.get("scenario") ?? undefined}
+                monitoring={monitoring}
               />
             )
           : sweep !== null && <SweepResult key={sweep} id={sweep} />}
         {data ? (
-          <ScenarioList scenarios={data.scenarios} />
+          <ScenarioList
+            monitoring={monitoring}
+            onMonitoring={setMonitoring}
+            scenarios={data.scenarios}
+          />
         ) : (
           <p className={styles.late}>Loading scenarios…</p>
         )}

@@ -5,27 +5,31 @@ import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { duration } from "../../base/time";
 import { useKeys } from "../../state/keys";
+import type { Monitoring } from "../../state/monitoring";
 import { USUAL_SPEED, useStart } from "../../state/start";
 import { NEW_SWEEP, sweepAddress } from "../../state/sweep";
 import { Empty } from "../../widgets/empty";
+import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Trouble } from "../../widgets/trouble";
 import { FIRST, groups, shortName } from "./kinds";
 import styles from "./library.module.css";
 import { wrongSeed, wrongSpeed } from "./numbers";
-import { OwnRules, type RuleFile } from "./own-rules";
 import { type Settings, StartSettings } from "./start-settings";
 
 type Scenario = Schema<"Scenario">;
 
 /** Every scenario, each a click away from running. */
-export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
+export function ScenarioList(props: {
+  scenarios: readonly Scenario[];
+  monitoring: Monitoring;
+  onMonitoring: (monitoring: Monitoring) => void;
+}) {
   const [search, setSearch] = useState("");
   const [settings, setSettings] = useState<Settings>({
     seed: "42",
     speed: String(USUAL_SPEED),
     drill: false,
   });
-  const [rules, setRules] = useState<RuleFile>();
   const seedField = useRef<HTMLInputElement>(null);
   const speedField = useRef<HTMLInputElement>(null);
   const start = useStart();
@@ -44,7 +48,7 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
         seed: Number(settings.seed),
         speed,
         drill,
-        ...(rules ? { rules: rules.text } : {}),
+        monitoring: props.monitoring,
       });
     }
   };
@@ -65,13 +69,6 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
             setSearch(event.currentTarget.value);
           }}
         />
-        <OwnRules
-          rules={rules}
-          onChange={(chosen) => {
-            setRules(chosen);
-            start.reset(); // it may have been refused for the others
-          }}
-        />
         <Button component={Link} href={sweepAddress(NEW_SWEEP)} variant="default" size="sm">
           Seed sweep
         </Button>
@@ -80,6 +77,13 @@ export function ScenarioList(props: { scenarios: readonly Scenario[] }) {
           seedField={seedField}
           speedField={speedField}
           onChange={setSettings}
+        />
+        <MonitoringFiles
+          value={props.monitoring}
+          onChange={(chosen) => {
+            props.onMonitoring(chosen);
+            start.reset(); // it may have been refused for the others
+          }}
         />
         {start.error && (
           <div className={styles.refusal}>

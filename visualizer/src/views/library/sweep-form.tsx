@@ -1,6 +1,7 @@
 import { Button, NativeSelect } from "@mantine/core";
 import { useState } from "react";
 import type { Schema } from "../../api/client";
+import { type Monitoring, requestFields } from "../../state/monitoring";
 import { useSweep } from "../../state/sweep";
 import { Panel } from "../../widgets/panel";
 import { Trouble } from "../../widgets/trouble";
@@ -14,6 +15,7 @@ import { CloseSweep } from "./close-sweep";
 export function SweepForm(props: {
   scenarios: readonly Schema<"Scenario">[];
   scenario: string | undefined;
+  monitoring: Monitoring;
 }) {
   const [scenario, setScenario] = useState(props.scenario ?? FIRST);
   const [first, setFirst] = useState("1");
@@ -25,13 +27,18 @@ export function SweepForm(props: {
     <Panel title="Seed sweep" side={<CloseSweep />} className={styles.above}>
       <p className={styles.lead}>
         Run a scenario once per seed, each with different random timing, and check its invariants
-        and expectations.
+        and expectations. The rules, routing and profile selected below apply.
       </p>
       <form
         className={styles.sweep}
         onSubmit={(event) => {
           event.preventDefault();
-          sweep.mutate({ scenario, firstSeed: Number(first), lastSeed: Number(last) });
+          sweep.mutate({
+            scenario,
+            firstSeed: Number(first),
+            lastSeed: Number(last),
+            ...requestFields(props.monitoring),
+          });
         }}
       >
         <NativeSelect

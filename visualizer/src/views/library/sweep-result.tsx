@@ -4,10 +4,12 @@ import { Link } from "wouter";
 import { type Answer, type Schema, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { plural } from "../../base/plural";
+import { monitoringOf } from "../../state/monitoring";
 import { useStart } from "../../state/start";
 import { NEW_SWEEP, sweepAddress } from "../../state/sweep";
 import { tokenFor } from "../../state/tokens";
 import { useWork } from "../../state/work";
+import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
 import { Trouble } from "../../widgets/trouble";
@@ -53,6 +55,7 @@ export function SweepResult(props: { id: string }) {
           {verdict(data)}
         </p>
       )}
+      {data && <MonitoringNotes of={data} />}
       {data && data.failed > 0 && <Failures sweep={data} />}
     </Panel>
   );
@@ -75,7 +78,13 @@ function Failures(props: { sweep: Sweep }) {
   const again = useMutation<unknown, Problem, Schema<"Report">>({
     mutationFn: async ({ seed, virtualSeconds: until }) => {
       const scenario = await (await send(`${ROUTE}/scenario`, details)).text();
-      await start.mutateAsync({ scenario, seed, until, model: props.sweep.model });
+      await start.mutateAsync({
+        scenario,
+        seed,
+        until,
+        model: props.sweep.model,
+        monitoring: monitoringOf(props.sweep),
+      });
     },
   });
   return (

@@ -1,18 +1,20 @@
 import { Button } from "@mantine/core";
 import type { Schema } from "../../api/client";
+import type { NamedFile } from "../../state/monitoring";
 import { CopyText } from "../../widgets/copy-text";
 import { Panel } from "../../widgets/panel";
+import { Reasons } from "./reasons";
 import styles from "./rules.module.css";
-import { changes, delay, list } from "./words";
+import { changes, delay, list, perWeek } from "./words";
 
 /** What to write instead, with what it would have changed. */
 export function Better(props: {
   report: Schema<"TuningReport">;
-  /** The whole file with all of it; null where there is nothing, or no room. */
-  text: string | null;
-  onTake: (better: string) => void;
+  /** The files with the recommendations applied; empty if there are none. */
+  files: readonly NamedFile[];
+  onTake: () => void;
 }) {
-  const { report, text, onTake } = props;
+  const { report, files, onTake } = props;
   const advice = recommendation(report);
   const open = stillMissed(report);
   return (
@@ -22,13 +24,11 @@ export function Better(props: {
         advice !== "" && (
           <div className={styles.tools}>
             <CopyText text={advice}>Copy</CopyText>
-            {text !== null && (
+            {files.length > 0 && (
               <Button
                 size="compact-xs"
                 title="Load the recommended rules into the editor to evaluate them on new seeds"
-                onClick={() => {
-                  onTake(text);
-                }}
+                onClick={onTake}
               >
                 Apply recommendations
               </Button>
@@ -39,7 +39,7 @@ export function Better(props: {
     >
       {advice === "" ? (
         <p>
-          No other threshold or <code>for</code> duration performed better.
+          The evidence supports no change of a threshold or <code>for</code> duration.
         </p>
       ) : (
         <>
@@ -57,7 +57,24 @@ export function Better(props: {
           No built-in rule detects {list(open)} without false positives. Add a custom rule.
         </p>
       )}
+      <Evidence rules={report.rules} />
     </Panel>
+  );
+}
+
+/** The routine events that bound each rule, and why a rule was left alone. */
+function Evidence(props: { rules: readonly Schema<"JudgedRule">[] }) {
+  const lines = props.rules
+    .map(({ name, bounds = [], notes = [] }) => ({
+      name,
+      texts: [...bounds.map(({ text }) => text), ...notes],
+    }))
+    .filter(({ texts }) => texts.length > 0);
+  return lines.length === 0 ? null : (
+    <details className={styles.options}>
+      <summary>Bounds and notes for each rule</summary>
+      <Reasons lines={lines} />
+    </details>
   );
 }
 
@@ -81,7 +98,8 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
       `- alert: ${rule.name}`,
       ...changes(rule, advice).map((change) => `  ${change}`),
       ...reasons,
-      `  # false positives: ${advice.after.falseAlarms}, was ${advice.before.falseAlarms}`,
+      ...(advice.bounds ?? []).map(({ text }) => `  # ${text}`),
+      `  # false positives per week: ${perWeek(advice.after.falseAlarmsPerWeek)[0]}, was ${perWeek(advice.before.falseAlarmsPerWeek)[0]}`,
     ];
   });
   const recorded = new Set<string>();
@@ -106,10 +124,11 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
 }
 
 /** Faults that are missed more often than not, and for which nothing is recommended. */
-function stillMissed({ all, additions, rules }: Schema<"TuningReport">): readonly string[] {
+function stillMissed({ all, additions, rules, matrix }: Schema<"TuningReport">): readonly string[] {
   return Object.entries(all.faults)
     .filter(([, { found, of }]) => 2 * found < of)
     .map(([fault]) => fault)
     .filter((fault) => !(fault in additions))
+    .filter((fault) => !matrix?.some((row) => row.fault === fault && row.outcome === "not-tested"))
     .filter((fault) => !rules.some(({ advice }) => (advice?.after.faults[fault]?.found ?? 0) > 0));
 }

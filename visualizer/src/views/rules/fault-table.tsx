@@ -9,17 +9,17 @@ import { delay, perWeek, share } from "./words";
 
 /** For each fault whether anybody is told, by all rules together. */
 export function FaultTable(props: { report: Schema<"TuningReport"> }) {
-  const { all, against, firstBy, seeds, runs, scenario } = props.report;
+  const { all, against, firstBy, seeds, runs, scenario, matrix } = props.report;
   return (
     <Panel
       title="Recall and time to detect"
       flush
       side={
         <Why about="Recall and time to detect">
-          Each seed runs {scenario} with one of its faults, in rotation, and again without faults as
-          a baseline: {runs} runs on seeds {seeds.first} to {seeds.last}. An alert that also fires
-          in the baseline is a false positive. p50 and p95 are percentiles of the time to detect.
-          Brackets show 95 % confidence intervals; more seeds narrow them.
+          Based on {runs} runs of {scenario} on seeds {seeds.first} to {seeds.last}, with one fault
+          at a time. Every firing alert counts here, whether or not it is delivered, unless it also
+          fires without the fault. p50 and p95 are percentiles of the time to detect. Brackets show
+          95 % confidence intervals; more seeds narrow them.
         </Why>
       }
     >
@@ -36,6 +36,16 @@ export function FaultTable(props: { report: Schema<"TuningReport"> }) {
           </thead>
           <tbody>
             {Object.entries(all.faults).map(([fault, { found, of, recall, p50, p95 }]) => {
+              if (matrix?.some((row) => row.fault === fault && row.outcome === "not-tested")) {
+                return (
+                  <tr key={fault}>
+                    <th scope="row">{fault}</th>
+                    <td colSpan={4} className="dim">
+                      not tested
+                    </td>
+                  </tr>
+                );
+              }
               const before = against?.all.faults[fault];
               return (
                 <tr key={fault}>

@@ -2,6 +2,7 @@ import { Button } from "@mantine/core";
 import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { stopwatch } from "../../base/time";
+import type { Monitoring } from "../../state/monitoring";
 import { useStart } from "../../state/start";
 import { useEditing } from "../../state/written-scenario";
 import { CopyText } from "../../widgets/copy-text";
@@ -11,8 +12,8 @@ import styles from "./rules.module.css";
 import { LATER_SECONDS, list } from "./words";
 
 /** An outage for which nobody was paged, with the least that causes it. */
-export function Find(props: { find: Schema<"SearchFinding">; rules: string | undefined }) {
-  const { find, rules } = props;
+export function Find(props: { find: Schema<"SearchFinding">; monitoring: Monitoring }) {
+  const { find, monitoring } = props;
   const start = useStart();
   const edit = useEditing();
   const began = find.timeline.find(({ level }) => level === "violation")?.at ?? 0;
@@ -64,7 +65,7 @@ export function Find(props: { find: Schema<"SearchFinding">; rules: string | und
               start.mutate({
                 scenario: find.scenario,
                 seed: find.seed,
-                rules,
+                monitoring,
                 until: began + LATER_SECONDS,
                 view: "alerts",
               });

@@ -1,16 +1,21 @@
-import { Button, NativeSelect, NumberInput, Select } from "@mantine/core";
+import { Button, NativeSelect, NumberInput, Select, TextInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { ask } from "../../api/client";
 import type { Problem } from "../../api/problem";
+import { requestFields, useBuiltIns } from "../../state/monitoring";
 import { useScenarios } from "../../state/scenarios";
 import { tokenFor } from "../../state/tokens";
 import { writtenScenario } from "../../state/written-scenario";
+import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Panel } from "../../widgets/panel";
 import { TokenForm } from "../../widgets/token-form";
 import { Trouble } from "../../widgets/trouble";
-import type { Draft } from "./draft";
-import { useShipped } from "./rule-text";
+import { defaultSeeds, type Draft } from "./draft";
 import styles from "./rules.module.css";
+
+/** A search generates its own faults, so it only needs a cluster. */
+const SEARCH_SCENARIO = "plain-cluster";
+const AUTOMATIC = "Automatic faults";
 
 /** In which scenario, how often, and against what. */
 export function Intent(props: {
@@ -25,13 +30,21 @@ export function Intent(props: {
     props.onRefused(problems);
   };
   const { rules, against, scenario, firstSeed, lastSeed, runs, searchSeed } = draft;
-  const shipped = useShipped();
+  const shipped = useBuiltIns().files;
   const judge = useMutation<{ id: string }, Problem>({
     mutationFn: () =>
       ask(
         "/api/tunings",
         {
-          body: { rules, ...(against && { against }), scenario, firstSeed, lastSeed },
+          body: {
+            ...requestFields(draft),
+            ...(against.length > 0 && { against }),
+            ...(scenario !== "" && { scenario }),
+            ...(draft.baseline.trim() !== "" && { baseline: draft.baseline }),
+            ...(draft.require.trim() !== "" && { require: draft.require }),
+            firstSeed,
+            lastSeed,
+          },
           token: tokenFor("server"),
         },
         "post",
@@ -46,7 +59,13 @@ export function Intent(props: {
       ask(
         "/api/searches",
         {
-          body: { rules, scenario, promises: ["alert"], runs, seed: searchSeed },
+          body: {
+            ...requestFields(draft),
+            scenario: scenario || SEARCH_SCENARIO,
+            promises: ["alert"],
+            runs,
+            seed: searchSeed,
+          },
           token: tokenFor("server"),
         },
         "post",
@@ -57,14 +76,19 @@ export function Intent(props: {
     onError,
   });
   const problem = judge.error ?? search.error;
-  const other = shipped.find(({ text }) => text === against);
+  const other = shipped.find(({ text }) => against.length === 1 && text === against[0]?.text);
   return (
     <Panel title="Test the rules">
       <div className={styles.intent}>
+        <MonitoringFiles value={draft} onChange={change} />
         <ScenarioChoice
           scenario={scenario}
           onChange={(next) => {
-            change({ scenario: next });
+            const isDefault = lastSeed - firstSeed + 1 === defaultSeeds(scenario);
+            change({
+              scenario: next,
+              ...(isDefault && { lastSeed: firstSeed + defaultSeeds(next) - 1 }),
+            });
           }}
         />
         <fieldset>
@@ -87,16 +111,16 @@ export function Intent(props: {
             <NativeSelect
               size="xs"
               label="Compare with"
-              value={other?.name ?? (against && "older")}
+              value={other?.name ?? (against.length > 0 ? "older" : "")}
               onChange={(event) => {
                 const name = event.currentTarget.value;
-                const file = shipped.find((each) => each.name === name);
-                change({ against: name === "present" ? rules : (file?.text ?? "") });
+                const files = shipped.filter((each) => each.name === name);
+                change({ against: name === "present" ? rules : files });
               }}
             >
               <option value="">none</option>
               <option value="present">snapshot of current rules</option>
-              {against && !other && <option value="older">earlier version</option>}
+              {against.length > 0 && !other && <option value="older">earlier version</option>}
               {shipped.map(({ name }) => (
                 <option key={name}>{name}</option>
               ))}
@@ -112,9 +136,35 @@ export function Intent(props: {
               Evaluate
             </Button>
           </div>
+          <details className={styles.options}>
+            <summary>
+              Routine events and requirements
+              {draft.baseline + draft.require !== "" && " (customized)"}
+            </summary>
+            <TextInput
+              size="xs"
+              label="Routine events per week"
+              placeholder="rolling-restart=2,pause=0 or off"
+              value={draft.baseline}
+              onChange={(event) => {
+                change({ baseline: event.currentTarget.value });
+              }}
+            />
+            <TextInput
+              size="xs"
+              label="Requirements"
+              placeholder="recall>=0.95,false-pages<=1/week"
+              value={draft.require}
+              onChange={(event) => {
+                change({ require: event.currentTarget.value });
+              }}
+            />
+          </details>
         </fieldset>
         <fieldset>
-          <legend>Search for outages that trigger no page</legend>
+          <legend>
+            Search for outages that trigger no page{scenario === "" && `, in ${SEARCH_SCENARIO}`}
+          </legend>
           <div className={styles.fields}>
             <Count
               label="Runs"
@@ -188,18 +238,21 @@ function ScenarioChoice(props: { scenario: string; onChange: (scenario: string) 
       allowDeselect={false}
       nothingFoundMessage="No matching scenario"
       data={[
+        AUTOMATIC,
         ...texts.map((text) => ({
           value: text,
           label: `${/^name: *(.+)$/m.exec(text)?.[1] ?? "unnamed"} (${text === own ? "from the editor" : "custom"})`,
         })),
         ...(data?.scenarios ?? [{ name: scenario, problem: undefined }])
-          .filter(({ name, problem }) => problem === undefined && !name.includes("\n"))
+          .filter(
+            ({ name, problem }) => problem === undefined && name !== "" && !name.includes("\n"),
+          )
           .map(({ name }) => name),
       ]}
-      value={scenario}
+      value={scenario || AUTOMATIC}
       onChange={(value) => {
         if (value !== null) {
-          onChange(value);
+          onChange(value === AUTOMATIC ? "" : value);
         }
       }}
     />

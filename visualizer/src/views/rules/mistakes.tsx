@@ -1,7 +1,8 @@
 import { Button } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import type { Schema } from "../../api/client";
+import type { Answer, Schema } from "../../api/client";
 import { duration, stopwatch } from "../../base/time";
+import { monitoringOf } from "../../state/monitoring";
 import { useStart } from "../../state/start";
 import { Panel } from "../../widgets/panel";
 import { Trouble } from "../../widgets/trouble";
@@ -15,19 +16,35 @@ const FEW = 8;
 /** Runs in which the rules did not do what they are for; each can be looked at where it happened. */
 export function Mistakes(props: {
   report: Schema<"TuningReport">;
-  order: Schema<"TuningOrder">;
-  model: number;
+  job: Answer<"/api/tunings/{tuning}">;
 }) {
-  const { mistakes } = props.report;
-  const { rules, scenario } = props.order;
+  const { mistakes, matrix = [] } = props.report;
+  const { order, model, reproductions } = props.job;
   const start = useStart();
-  const look = ({ fault, fromSeconds, untilSeconds, seed }: Mistake) => {
-    start.mutate({
+  const [chosen, setChosen] = useState<Mistake>();
+  const runOf = (mistake: Mistake) => {
+    if (reproductions) {
+      return reproductions.find((each) => each.mistakes.includes(mistakes.indexOf(mistake)));
+    }
+    // Older results have no routine events, so the fault identifies the run.
+    const { scenario } = order;
+    return {
       scenario: typeof scenario === "string" ? scenario : JSON.stringify(scenario),
+      fault: mistake.fault ?? "none",
+    };
+  };
+  const look = (mistake: Mistake) => {
+    const { fromSeconds, untilSeconds, seed } = mistake;
+    const run = runOf(mistake);
+    if (!run) {
+      return;
+    }
+    setChosen(mistake);
+    start.mutate({
+      ...run,
       seed,
-      model: props.model,
-      rules,
-      fault: fault ?? "none",
+      model,
+      monitoring: monitoringOf(order),
       until: Math.min(fromSeconds + LATER_SECONDS, untilSeconds),
       view: "alerts",
     });
@@ -36,12 +53,9 @@ export function Mistakes(props: {
     <Button
       size="compact-xs"
       variant="light"
-      aria-label={`Reproduce seed ${mistake.seed}, ${mistake.fault ?? "no fault"}`}
-      loading={
-        start.isPending &&
-        start.variables.seed === mistake.seed &&
-        start.variables.fault === (mistake.fault ?? "none")
-      }
+      aria-label={`Reproduce seed ${mistake.seed}, ${mistake.fault ?? mistake.event ?? "no fault"}`}
+      disabled={!runOf(mistake)}
+      loading={start.isPending && chosen === mistake}
       onClick={() => {
         look(mistake);
       }}
@@ -49,16 +63,19 @@ export function Mistakes(props: {
       Reproduce
     </Button>
   );
-  const missed = mistakes.filter(({ fault }) => fault !== null);
+  const missed = mistakes.filter(
+    ({ fault }) =>
+      fault !== null && !matrix.some((row) => row.fault === fault && row.outcome === "not-tested"),
+  );
   const inVain = firstOfEach(mistakes.filter(({ fault }) => fault === null));
   return (
     <>
       {start.error && <Trouble problem={start.error} />}
       <Panel title="Missed faults" flush>
-        {missed.length === 0 && <p className={styles.none}>No faults were missed.</p>}
+        {missed.length === 0 && <p className={styles.none}>No tested fault was missed.</p>}
         <Lines
           lines={missed.map((run) => (
-            <li key={`${run.seed} ${run.fromSeconds}`}>
+            <li key={`${run.fault ?? ""} ${run.seed} ${run.fromSeconds}`}>
               <span>
                 <b>{run.fault}</b>{" "}
                 <span className="dim">
@@ -74,11 +91,12 @@ export function Mistakes(props: {
       <Panel title="False positives" flush>
         {inVain.length === 0 && <p className={styles.none}>No alert fired in a fault-free run.</p>}
         <Lines
-          lines={inVain.map(({ first, times }) => (
-            <li key={first.seed}>
+          lines={inVain.map(({ first, times }, i) => (
+            <li key={i}>
               <span>
                 <b>{list(first.alarms)}</b>{" "}
                 <span className="dim">
+                  {first.event && `during ${first.event}, `}
                   {times === 1 ? "in one run" : `in ${times} runs`}, first with seed {first.seed} at{" "}
                   {stopwatch(first.fromSeconds, 0)}
                 </span>

@@ -13,9 +13,10 @@ type Rule = Schema<"JudgedRule">;
 
 /** What each rule does, and what other settings of the one that is chosen would have done. */
 export function RuleTable(props: { report: Schema<"TuningReport"> }) {
-  const { rules } = props.report;
-  const heard = rules.filter(({ silence }) => !silence);
-  const silent = rules.filter(({ silence }) => silence);
+  const { rules, untested = [] } = props.report;
+  const listed = untested.filter(({ cause }) => cause !== "partial").map(({ rule }) => rule);
+  const heard = rules.filter(({ name, silence }) => !silence && !listed.includes(name));
+  const silent = rules.filter(({ name, silence }) => silence && !listed.includes(name));
   const [chosen, setChosen] = useState<string>();
   const sweepable = rules.filter(({ tried }) => tried.length > 1);
   const shown =
@@ -100,7 +101,9 @@ function Heard(props: {
         <Name rule={rule} choose={props.choose} />
       </th>
       <td rowSpan={lines}>
-        {score.alwaysOn ? (
+        {rule.heartbeat ? (
+          "heartbeat"
+        ) : score.alwaysOn ? (
           <>
             <Severity level="alert" iconOnly /> always firing
           </>
@@ -119,7 +122,7 @@ function Heard(props: {
         <tr>
           {first}
           <td colSpan={4} className="dim">
-            missed every fault
+            no fault
           </td>
         </tr>
       )}

@@ -1,27 +1,14 @@
 import { yaml } from "@codemirror/lang-yaml";
 import { NativeSelect } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { useCallback } from "react";
-import { ask } from "../../api/client";
-import { tokenFor } from "../../state/tokens";
+import { useCallback, useState } from "react";
+import { useBuiltIns, withFiles } from "../../state/monitoring";
 import { CodeEditor } from "../../widgets/code-editor";
 import { marksOf, problemsIn } from "../../widgets/marks";
-import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
 import type { Draft } from "./draft";
 import styles from "./rules.module.css";
 
 const LANGUAGE = yaml();
-
-/** The rule files that come with the program. */
-export function useShipped() {
-  const { data } = useQuery({
-    queryKey: ["shipped rules"],
-    queryFn: () => ask("/api/rules", { token: tokenFor("server") }),
-    staleTime: Infinity,
-  });
-  return data?.files ?? [];
-}
 
 /** Where rules are chosen, pasted, or read from a file. */
 export function RuleText(props: {
@@ -31,12 +18,18 @@ export function RuleText(props: {
   change: (change: Partial<Draft>) => void;
 }) {
   const { draft, problems, change } = props;
+  const [selected, setSelected] = useState<string>();
+  const shown =
+    draft.rules.find(({ name }) => name === selected) ??
+    draft.rules.find(({ name }) => problemsIn(name, problems).length > 0) ??
+    draft.rules[0];
+  const name = shown?.name ?? "rules";
+  const text = shown?.text ?? "";
   const diagnose = useCallback(
-    (text: string) => marksOf(problemsIn("rules", problems), text),
-    [problems],
+    (edited: string) => marksOf(problemsIn(name, problems), edited),
+    [name, problems],
   );
-  const shipped = useShipped();
-  const known = shipped.find(({ text }) => text === draft.rules);
+  const builtIn = useBuiltIns().files;
   return (
     <Panel
       title="Rules"
@@ -44,44 +37,47 @@ export function RuleText(props: {
       className={styles.text}
       side={
         <div className={styles.tools}>
+          {draft.rules.length > 1 && (
+            <NativeSelect
+              size="xs"
+              aria-label="File to edit"
+              value={name}
+              data={draft.rules.map((file) => file.name)}
+              onChange={(event) => {
+                setSelected(event.currentTarget.value);
+              }}
+            />
+          )}
           <NativeSelect
             size="xs"
-            aria-label="Rule file"
-            value={known?.name ?? ""}
+            aria-label="Built-in rules"
+            value=""
             onChange={(event) => {
-              const name = event.currentTarget.value;
-              change({ rules: shipped.find((file) => file.name === name)?.text ?? "" });
+              change({ rules: builtIn.filter((file) => file.name === event.currentTarget.value) });
             }}
           >
-            {!known && <option value="">custom</option>}
-            {shipped.map(({ name }) => (
-              <option key={name}>{name}</option>
+            <option value="" disabled>
+              Load built-in rules
+            </option>
+            {builtIn.map((file) => (
+              <option key={file.name}>{file.name}</option>
             ))}
           </NativeSelect>
-          <OpenFile
-            size="xs"
-            accept=".yml,.yaml,.rules"
-            onFile={(file) => {
-              void file.text().then((rules) => {
-                change({ rules });
-              });
-            }}
-          >
-            Open file
-          </OpenFile>
         </div>
       }
     >
       <CodeEditor
+        key={name}
         className={styles.code}
         label="Rules"
         hint="Paste a Prometheus rule file."
-        text={draft.rules}
+        text={text}
         language={LANGUAGE}
         diagnose={diagnose}
-        onChange={(rules) => {
-          if (rules !== draft.rules) {
-            change({ rules });
+        onChange={(edited) => {
+          if (edited !== text.replaceAll("\r\n", "\n")) {
+            setSelected(name);
+            change({ rules: withFiles(draft.rules, [{ name, text: edited }]) });
           }
         }}
         onRun={() => undefined}

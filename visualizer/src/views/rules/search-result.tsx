@@ -1,7 +1,9 @@
 import type { ReactNode } from "react";
 import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
+import { monitoringOf } from "../../state/monitoring";
 import type { useWork } from "../../state/work";
+import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { Why } from "../../widgets/why";
 import { WorkProgress } from "../../widgets/work-progress";
@@ -39,8 +41,11 @@ export function SearchResult(props: { work: ReturnType<typeof useWork<"search">>
       {result && (
         <>
           <p className={styles.verdict}>{verdict(result, over)}</p>
+          <MonitoringNotes
+            of={{ ...data, notes: [...(result.warnings ?? []), ...(data.notes ?? [])] }}
+          />
           {result.findings.map((find) => (
-            <Find key={find.name} find={find} rules={order.rules} />
+            <Find key={find.name} find={find} monitoring={monitoringOf(order)} />
           ))}
           <Deaf report={result} />
           <Tried report={result} />
@@ -50,7 +55,10 @@ export function SearchResult(props: { work: ReturnType<typeof useWork<"search">>
   );
 }
 
-function verdict({ findings, broken, runs }: Report, isOver: boolean): string {
+function verdict({ findings, broken, runs, failure }: Report, isOver: boolean): string {
+  if (failure !== undefined) {
+    return `No alert can page: ${failure}`;
+  }
   if (findings.length === 0) {
     return isOver ? `No blind spots found in ${plural(runs, "run")}.` : "No blind spots so far.";
   }

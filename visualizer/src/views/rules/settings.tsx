@@ -16,10 +16,10 @@ export function Settings(props: { rule: Schema<"JudgedRule"> }) {
       title={`Alternative settings for ${rule.name}`}
       side={
         <Why about="Alternative settings">
-          Ten thresholds (0.01 to 10 times the current one) and seven <code>for</code> durations
-          were tested on the first half of the seeds. Each point is one outcome. The list shows the
-          settings that no other beats on both detection time and false positives. A suggested
-          setting was also validated on the second half.
+          Alternative thresholds and <code>for</code> durations were tested on the first half of the
+          seeds. Each point is one outcome. The list shows the settings that no other beats on both
+          detection time and false positives. A suggested setting was also validated on the second
+          half.
         </Why>
       }
     >

@@ -81,3 +81,17 @@ test("runs in which the same rules fire are one line", () => {
   ]);
   expect(list(["a", "b", "c"])).toBe("a, b and c");
 });
+
+test("the verdict counts undelivered and untested faults separately", () => {
+  const row = (outcome: Schema<"MatrixRow">["outcome"], times = 0) => ({
+    fault: outcome,
+    outcome,
+    alerts: [{ rule: "A", outcome: "pages" as const, found: times, of: 2, seconds: 1 }],
+  });
+  const matrix = [row("pages", 2), row("pages", 1), row("undelivered"), row("not-tested")];
+
+  expect(verdict({ ...report({}), matrix })).toBe(
+    "4 faults: 1 paged, 1 paged in some runs, 1 not delivered, 1 not tested.",
+  );
+  expect(verdict({ ...report({}), matrix: [] })).toMatch(/^Not tested/);
+});

@@ -1,4 +1,5 @@
 import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
 import { stopwatch } from "../../base/time";
 
 type Interval = Schema<"Interval">;
@@ -22,7 +23,9 @@ export function share({ value, low, high }: Interval): readonly [string, string]
 const count = (value: number | null) =>
   value === null
     ? "–"
-    : value.toLocaleString("en", { maximumFractionDigits: value === 0 || value >= 10 ? 0 : 1 });
+    : value.toLocaleString("en", {
+        maximumFractionDigits: value === 0 || value >= 10 ? 0 : value < 0.1 ? 3 : 1,
+      });
 
 /** How often something comes in a week, and between what that may lie. */
 export function perWeek({ value, low, high }: Interval): readonly [string, string] {
@@ -46,7 +49,10 @@ export function findsAnything(score: Score): boolean {
 }
 
 /** What many futures say of the rules, in a sentence. */
-export function verdict({ all, rules }: Schema<"TuningReport">): string {
+export function verdict({ all, rules, matrix, untested = [] }: Schema<"TuningReport">): string {
+  if (matrix) {
+    return matrixVerdict(matrix, untested.filter(({ cause }) => cause !== "partial").length);
+  }
   const faults = Object.entries(all.faults);
   const missed = faults.filter(([, { found }]) => found === 0).map(([fault]) => fault);
   const sometimes = faults.filter(([, { found, of }]) => found > 0 && found < of);
@@ -64,6 +70,32 @@ export function verdict({ all, rules }: Schema<"TuningReport">): string {
     : `${found} ${idle} of ${rules.length} rules detected no faults.`;
 }
 
+function matrixVerdict(matrix: readonly Schema<"MatrixRow">[], untested: number): string {
+  if (matrix.every(({ outcome }) => outcome === "not-tested")) {
+    return "Not tested: the simulation could not exercise these rules.";
+  }
+  const outcomes = matrix.map(({ outcome, alerts }) =>
+    outcome === "pages" &&
+    !alerts.some((each) => each.outcome === "pages" && each.found === each.of)
+      ? "sometimes"
+      : outcome,
+  );
+  const words = {
+    pages: "paged",
+    sometimes: "paged in some runs",
+    warns: "only warned",
+    undelivered: "not delivered",
+    missed: "missed",
+    "not-tested": "not tested",
+  };
+  const parts = Object.entries(words).flatMap(([outcome, word]) => {
+    const times = outcomes.filter((each) => each === outcome).length;
+    return times === 0 ? [] : [`${times} ${word}`];
+  });
+  const faults = `${plural(matrix.length, "fault")}: ${parts.join(", ")}.`;
+  return untested === 0 ? faults : `${faults} ${plural(untested, "rule")} not tested.`;
+}
+
 /** `a`, `a and b`, `a, b and c`. */
 export function list(words: readonly string[]): string {
   return words.length < 2
@@ -75,7 +107,7 @@ export function list(words: readonly string[]): string {
 export function firstOfEach(runs: readonly Schema<"RuleMistake">[]) {
   const alike = new Map<string, { first: Schema<"RuleMistake">; times: number }>();
   for (const run of runs) {
-    const rules = run.alarms.join("\n");
+    const rules = [run.scenario, run.event, ...run.alarms].join("\n");
     const known = alike.get(rules);
     alike.set(rules, { first: known?.first ?? run, times: (known?.times ?? 0) + 1 });
   }

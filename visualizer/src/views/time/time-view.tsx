@@ -1,6 +1,7 @@
 import { useDashboard } from "../../state/questions";
 import { FiguresPanel } from "../../widgets/figures-panel";
 import { Findings } from "../../widgets/findings";
+import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Trouble } from "../../widgets/trouble";
 import { ClockPanels } from "./clock-panels";
 import { MessagePanels } from "./message-panels";
@@ -36,6 +37,7 @@ export default function TimeView() {
   return (
     <div className={styles.time}>
       <h1 className="sr-only">Time health</h1>
+      <MonitoringNotes of={{ notes: asked.flatMap(({ data }) => data?.warning ?? []) }} />
       <Findings topics={topics} calm="All timing metrics are within their thresholds." />
       <div className={styles.pillars}>
         {pillars.panels.map((panel, i) => (

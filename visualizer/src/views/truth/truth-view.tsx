@@ -1,6 +1,7 @@
 import { useDashboard } from "../../state/questions";
 import { FiguresPanel } from "../../widgets/figures-panel";
 import { Findings } from "../../widgets/findings";
+import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Trouble } from "../../widgets/trouble";
 import { Audit } from "./audit";
 import { Confidence } from "./confidence";
@@ -23,6 +24,9 @@ export default function TruthView() {
   return (
     <div className={styles.truth}>
       <h1 className="sr-only">Truth health</h1>
+      <MonitoringNotes
+        of={{ notes: [health, audit, morning].flatMap(({ data }) => data.warning ?? []) }}
+      />
       <Findings
         topics={[...panels, ...audit.data.panels, ...morning.data.panels].map((panel) => ({
           title: panel.title,
