@@ -28,6 +28,6 @@ class HopTrajectoryTest {
 
     assertThatThrownBy(() -> contender.run(PENDING, HOPS, other))
         .hasMessageContaining(contender.label())
-        .hasMessageContaining("another trajectory");
+        .hasMessageContaining("diverged: got hash");
   }
 }

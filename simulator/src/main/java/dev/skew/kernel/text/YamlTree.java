@@ -88,6 +88,7 @@ public final class YamlTree {
     LoadSettings settings =
         LoadSettings.builder()
             .setUseMarks(true)
+            .setBufferSize(text.length() + 1) // no surrogate pair is split between two reads
             .setAllowDuplicateKeys(true) // they are reported by name, all of them
             .setMaxAliasesForCollections(MAX_NODES) // counted below, with what they stand for
             .build();
