@@ -178,6 +178,7 @@
         <directory>../scenarios</directory>
         <includes>
           <include>rules/*.yml</include>
+          <include>profiles/*.yml</include>
           <include>runbooks/*.yml</include>
         </includes>
       </resource>
