@@ -71,11 +71,17 @@ final class BenignEvidence {
    */
   private List<Episode> episodes(Outcome outcome, int expression) {
     List<Episode> episodes = runs.episodes(outcome, expression);
-    if (episodes.size() < 2 || outcome.event().isEmpty() || benign.stream().anyMatch(each -> each.isIdle() && !runs.episodes(each, expression).isEmpty())) {
+    if (episodes.size() < 2
+        || outcome.event().isEmpty()
+        || benign.stream()
+            .anyMatch(each -> each.isIdle() && !runs.episodes(each, expression).isEmpty())) {
       return episodes;
     }
-    long scrape = outcome.trial().orElseThrow().scenario().monitoring().longestScrapeInterval().toMillis();
-    return Episode.bridged(episodes, Math.max(SHORT_GAP_MILLIS, Math.max(scrape, candidates.group().intervalMillis())));
+    long scrape =
+        outcome.trial().orElseThrow().scenario().monitoring().longestScrapeInterval().toMillis();
+    return Episode.bridged(
+        episodes,
+        Math.max(SHORT_GAP_MILLIS, Math.max(scrape, candidates.group().intervalMillis())));
   }
 
   /** Idle runs come first, so that an event is named only if it went further. */
@@ -162,7 +168,9 @@ final class BenignEvidence {
    */
   boolean isForApproached() {
     double near = NEAR_FOR * candidates.rule().forMillis();
-    return benign.stream().filter(outcome -> outcome.event().stream().allMatch(each -> each.missedScrapes().isEmpty()))
+    return benign.stream()
+        .filter(
+            outcome -> outcome.event().stream().allMatch(each -> each.missedScrapes().isEmpty()))
         .anyMatch(
             outcome ->
                 runs.episodes(outcome, candidates.own()).stream()

@@ -74,7 +74,10 @@ record Episode(Labels labels, long fromMillis, long untilMillis, boolean isUnfin
     for (Episode each : episodes) {
       Integer index = latest.get(each.labels);
       if (index != null && each.fromMillis - joined.get(index).untilMillis <= gapMillis) {
-        joined.set(index, new Episode(each.labels, joined.get(index).fromMillis, each.untilMillis, each.isUnfinished));
+        joined.set(
+            index,
+            new Episode(
+                each.labels, joined.get(index).fromMillis, each.untilMillis, each.isUnfinished));
       } else {
         latest.put(each.labels, joined.size());
         joined.add(each);

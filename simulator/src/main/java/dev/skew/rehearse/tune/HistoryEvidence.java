@@ -79,7 +79,7 @@ final class HistoryEvidence {
         new Reading(
             rule.threshold().map(each -> worst(rule.rule(), each)).orElse(Double.NaN), 0, false),
         List.of(),
- notes("only partly", rule));
+        notes("only partly", rule));
   }
 
   private List<String> notes(String extent, Candidates rule) {

@@ -30,13 +30,16 @@ record NotificationVoice(List<RuleRuns> rules, Predicate<Woken> filter) implemen
   }
 
   private boolean isStartup(Outcome outcome, Woken page) {
-    return outcome.trial().isPresent() && rules.get(page.rule()).alarms(outcome).stream().noneMatch(each -> each.isOnAt(page.firedMillis()));
+    return outcome.trial().isPresent()
+        && rules.get(page.rule()).alarms(outcome).stream()
+            .noneMatch(each -> each.isOnAt(page.firedMillis()));
   }
 
   private List<Alarm> alarms(Outcome outcome, Predicate<Woken> counts) {
     return Alarm.merged(
         outcome.heard().get(Study.TUNED).pages().stream()
-            .filter(counts).filter(page -> !isStartup(outcome, page))
+            .filter(counts)
+            .filter(page -> !isStartup(outcome, page))
             .map(page -> new Alarm(page.atMillis(), page.atMillis() + 1, page.activeMillis()))
             .toList());
   }

@@ -60,7 +60,8 @@ final class RuleAdvisor {
 
   /** A candidate would read the state of the original alert instead of its own. */
   private boolean readsAlerts() {
-    return Expressions.metrics(runs.rule().expression()).stream().anyMatch(each -> each.startsWith("ALERTS"));
+    return Expressions.metrics(runs.rule().expression()).stream()
+        .anyMatch(each -> each.startsWith("ALERTS"));
   }
 
   private boolean isNoisy() {
@@ -77,7 +78,8 @@ final class RuleAdvisor {
     if (isHeartbeat()) {
       return List.of();
     }
-    if (runs.outcomes().stream().anyMatch(each -> runs.alarms(each).size() < runs.in(each).alarms().size())) {
+    if (runs.outcomes().stream()
+        .anyMatch(each -> runs.alarms(each).size() < runs.in(each).alarms().size())) {
       notes.add("fires while the simulated cluster starts, which is not counted");
     }
     if (readsAlerts() && runs.isEvaluated()) {
@@ -217,7 +219,8 @@ final class RuleAdvisor {
 
   private static boolean isFaster(Score after, Score before, NamedFault fault) {
     double gain = before.blindSeconds(fault) - after.blindSeconds(fault);
-    return after.usuallyDetects(fault) && gain >= Math.max(MIN_GAIN_SECONDS, MIN_GAIN_RATIO * before.blindSeconds(fault));
+    return after.usuallyDetects(fault)
+        && gain >= Math.max(MIN_GAIN_SECONDS, MIN_GAIN_RATIO * before.blindSeconds(fault));
   }
 
   private String obstacle(List<Setting> faster) {

@@ -138,10 +138,16 @@ record RuleRuns(
     if (trial == null || untilMillis > outcome.lastedMillis()) {
       return false;
     }
-    long started = trial.scenario().monitoring().longestScrapeInterval().multipliedBy(2).toMillis() + candidates.group().intervalMillis();
+    long started =
+        trial.scenario().monitoring().longestScrapeInterval().multipliedBy(2).toMillis()
+            + candidates.group().intervalMillis();
     return activeMillis <= started
-        && untilMillis <= started + Math.max(STARTUP_MILLIS, candidates.windowMillis()) + rule().keepFiringForMillis()
-        && trial.scenario().timeline().stream().allMatch(each -> activeMillis < each.window().from().toMillis());
+        && untilMillis
+            <= started
+                + Math.max(STARTUP_MILLIS, candidates.windowMillis())
+                + rule().keepFiringForMillis()
+        && trial.scenario().timeline().stream()
+            .allMatch(each -> activeMillis < each.window().from().toMillis());
   }
 
   /** The alarms of the rule as written, without those of the cluster's start. */
@@ -150,11 +156,15 @@ record RuleRuns(
   }
 
   private List<Alarm> afterStartup(Outcome outcome, List<Alarm> alarms) {
-    return alarms.stream().filter(each -> !isStartup(outcome, each.activeMillis(), each.untilMillis())).toList();
+    return alarms.stream()
+        .filter(each -> !isStartup(outcome, each.activeMillis(), each.untilMillis()))
+        .toList();
   }
 
   List<Episode> episodes(Outcome outcome, int expression) {
-    return in(outcome).episodes(expression).stream().filter(each -> !isStartup(outcome, each.fromMillis(), each.untilMillis())).toList();
+    return in(outcome).episodes(expression).stream()
+        .filter(each -> !isStartup(outcome, each.fromMillis(), each.untilMillis()))
+        .toList();
   }
 
   private Voice voice(Candidates.Setting setting) {

@@ -69,7 +69,9 @@ public record Silence(boolean isTested, String reason, List<String> missing) {
       return worst.isCutOff()
           ? new Silence(
               false, "still pending after %s when the run ended (for: %s)".formatted(held, hold))
-          : new Silence(true, "pending for at most %s (for: %s)".formatted(held, hold));
+          : new Silence(
+              worst.pendingMillis() > Reading.worstOf(quiet, threshold).pendingMillis(),
+              "pending for at most %s (for: %s)".formatted(held, hold));
     }
     if (threshold.isPresent() && !Double.isFinite(threshold.get().value())) {
       return new Silence(true, "no value can be " + condition(threshold.get()));

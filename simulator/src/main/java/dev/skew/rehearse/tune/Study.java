@@ -1,13 +1,11 @@
 package dev.skew.rehearse.tune;
 
-import java.util.Collection;
-import java.util.stream.Stream;
-import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.tune.Tuning.Addition;
 import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.tune.Outcome.Presence;
 import dev.skew.rehearse.tune.Outcome.Woken;
 import dev.skew.rehearse.tune.Score.Voice;
+import dev.skew.rehearse.tune.Tuning.Addition;
 import dev.skew.rehearse.tune.Tuning.Advice;
 import dev.skew.rehearse.tune.Tuning.Comparison;
 import dev.skew.rehearse.tune.Tuning.Delivery;
@@ -16,6 +14,7 @@ import dev.skew.rehearse.tune.Tuning.OfRule;
 import dev.skew.rehearse.tune.Tuning.Routine;
 import dev.skew.rehearse.tune.Tuning.Seeds;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns the outcomes of all runs into a {@link Tuning}. */
 final class Study {
@@ -64,7 +64,9 @@ final class Study {
   Tuning tuning(String scenario, Seeds seeds, Optional<History> history) {
     Score whole = Score.of(outcomes, RuleRuns.voices(rules));
     List<OfRule> results = results();
-    Map<NamedFault, Addition> additions = new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book).additionsFor(Tuning.undetected(whole, results));
+    Map<NamedFault, Addition> additions =
+        new Shipped(books.get(BUILT_IN).book(), rules(BUILT_IN), book)
+            .additionsFor(Tuning.undetected(whole, results));
     List<String> notes = new ArrayList<>(notes(whole));
     history.ifPresent(each -> notes.addAll(historyNotes(each, results, additions.values())));
     return new Tuning(
@@ -76,14 +78,14 @@ final class Study {
         whole,
         firstBy(results),
         results,
-additions,
+        additions,
         told(page -> true),
         receivers(),
         comparison(whole),
         mistakes(),
         told(Woken::isPaging),
         baseline(),
-List.copyOf(notes));
+        List.copyOf(notes));
   }
 
   private Optional<Comparison> comparison(Score whole) {
@@ -124,10 +126,10 @@ List.copyOf(notes));
     Score fired = rules.get(rule).score();
     boolean isLost =
         fired.found().keySet().stream().anyMatch(each -> told.times(each) < fired.times(each));
-    List<Undelivered> problems =
-        isLost ? collect(rule, Observation::deliveryProblems) : List.of();
+    List<Undelivered> problems = isLost ? collect(rule, Observation::deliveryProblems) : List.of();
     if (isLost && problems.isEmpty()) {
-      advisor.note("in some runs, the alert or the fault ended before a notification was sent");
+      advisor.note(
+          "in some runs, the alert, the fault or the run ended before a notification was sent");
     }
     return new Delivery(told, told(page -> page.rule() == rule && page.isPaging()), problems);
   }
@@ -183,14 +185,20 @@ List.copyOf(notes));
     return List.copyOf(notes);
   }
 
-  private static List<String> historyNotes(History history, List<OfRule> results, Collection<Addition> additions) {
-    Predicate<Score> isTested = score -> score.noise().stream().anyMatch(each -> each.event().equals(Noise.HISTORY));
+  private static List<String> historyNotes(
+      History history, List<OfRule> results, Collection<Addition> additions) {
+    Predicate<Score> isTested =
+        score -> score.noise().stream().anyMatch(each -> each.event().equals(Noise.HISTORY));
     long tested = results.stream().map(OfRule::score).filter(isTested).count();
     return Stream.concat(
-            Stream.of("history: %s, %s; %d of %d rules tested".formatted(history.source(), history.range(), tested, results.size())),
+            Stream.of(
+                "history: %s, %s; %d of %d rules tested"
+                    .formatted(history.source(), history.range(), tested, results.size())),
             additions.stream()
                 .filter(each -> !isTested.test(each.score()))
-                .map(each -> "the suggested rule " + each.rule().name() + " was not tested on history"))
+                .map(
+                    each ->
+                        "the suggested rule " + each.rule().name() + " was not tested on history"))
         .distinct()
         .toList();
   }
@@ -220,8 +228,7 @@ List.copyOf(notes));
     List<RuleRuns> fired =
         rules.stream()
             .filter(
-                each ->
-                    !each.alarms(outcome).isEmpty() && !Expressions.isHeartbeat(each.rule()))
+                each -> !each.alarms(outcome).isEmpty() && !Expressions.isHeartbeat(each.rule()))
             .toList();
     return fired.stream()
         .flatMap(each -> each.alarms(outcome).stream())

@@ -1,23 +1,24 @@
 package dev.skew.rehearse.tune;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import dev.skew.kernel.Seed;
-import dev.skew.kernel.RandomSource;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.tune.Tuning.Seeds;
-import dev.skew.rehearse.tune.Tuning.Addition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Seed;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.Tuning.Addition;
+import dev.skew.rehearse.tune.Tuning.Seeds;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Checks recommendations against rolling restarts that tuning has not seen. */
 @Tag("soak")
@@ -36,22 +37,31 @@ class FreshRestartsTest {
 
   @Test
   void noRecommendationForTheEtcdMixinFires() throws Exception {
-    Path file = Path.of(System.getenv().getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"), "mixins/etcd-alerts.yaml");
+    Path file =
+        Path.of(
+            System.getenv()
+                .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"),
+            "mixins/etcd-alerts.yaml");
     assumeTrue(Files.exists(file), "set SKEW_MONITORING_FILES to the public monitoring files");
     RuleBook book = Tunings.read(Files.readString(file), Routing.usual());
-    TuningPlan plan = TuningPlan.of(book, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+    TuningPlan plan =
+        TuningPlan.of(book, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
 
     Tuning tuning = Tunings.tune(plan.setup(book, Seeds.of(1, TuningPlan.DEFAULT_SEEDS)));
 
     List<Rule> recommended = new ArrayList<>();
-    tuning.rules().forEach(rule -> rule.advice().ifPresent(each -> recommended.add(each.version().rule())));
+    tuning
+        .rules()
+        .forEach(rule -> rule.advice().ifPresent(each -> recommended.add(each.version().rule())));
     for (Addition each : tuning.additions().values()) {
       recommended.addAll(each.reads());
       recommended.add(each.rule());
     }
     assertThat(recommended).extracting(Rule::name).contains("etcdHighNumberOfLeaderChanges");
     for (long seed = 101; seed <= 130; seed++) {
-      assertThat(Tunings.fired(recommended, 60_000, restarts(seed), seed)).as("seed %d", seed).isEmpty();
+      assertThat(Tunings.fired(recommended, 60_000, restarts(seed), seed))
+          .as("seed %d", seed)
+          .isEmpty();
     }
   }
 
@@ -64,7 +74,8 @@ class FreshRestartsTest {
     StringBuilder text = new StringBuilder(SCENARIO.formatted(members));
     for (int i = 0; i < members; i++) {
       text.append(
-          "  - { at: %ds, fault: chaos node restart --nodes %s --down %ds }\n".formatted(300 + i * period, seed % 2 == 0 ? "leader" : "etcd-" + i, down));
+          "  - { at: %ds, fault: chaos node restart --nodes %s --down %ds }\n"
+              .formatted(300 + i * period, seed % 2 == 0 ? "leader" : "etcd-" + i, down));
     }
     return Tunings.parse(text.toString());
   }

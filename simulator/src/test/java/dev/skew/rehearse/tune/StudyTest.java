@@ -1,6 +1,5 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.tune.Tuning.Seeds;
 import static dev.skew.rehearse.tune.Tunings.book;
 import static dev.skew.rehearse.tune.Tunings.fired;
 import static dev.skew.rehearse.tune.Tunings.parse;
@@ -29,9 +28,11 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.Tuning.OfRule;
 import dev.skew.rehearse.tune.Tuning.Routine;
+import dev.skew.rehearse.tune.Tuning.Seeds;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -182,7 +183,8 @@ class StudyTest {
 
   @Test
   void theStartOfTheSimulatedClusterIsNoFalsePositive() {
-    RuleBook book = book("{alert: Restarted, expr: 'time() - process_start_time_seconds{job=\"etcd\"} < 90'}");
+    RuleBook book =
+        book("{alert: Restarted, expr: 'time() - process_start_time_seconds{job=\"etcd\"} < 90'}");
 
     Tuning tuning = tune(setup(book, OUTAGE, 2), "off");
 
@@ -192,6 +194,7 @@ class StudyTest {
   }
 
   @Test
+  @Tag("soak")
   void aClusterWideConditionIsBoundedByTheWholeRollingRestart() {
     RuleBook book = book("{alert: Down, expr: 'count(up{job=\"etcd\"} == 0) > 0', for: 7m}");
 
@@ -219,6 +222,7 @@ class StudyTest {
   }
 
   @Test
+  @Tag("soak")
   void historyOverridesAShorterSimulatedBound() {
     Tuning tuning = tune(setup(HOLD, OUTAGE, 4).history(history(4)), RESTARTS);
 
@@ -248,7 +252,8 @@ class StudyTest {
     Tuning tuning = tune(Tuner.Setup.of(book, List.of(), Seeds.of(1, 2)).history(history(1)));
 
     assertThat(tuning.notes()).anyMatch(note -> note.endsWith("0 of 1 rules tested"));
-    assertThat(tuning.rules().get(0).notes()).anyMatch(note -> note.startsWith("not tested on history"));
+    assertThat(tuning.rules().get(0).notes())
+        .anyMatch(note -> note.startsWith("not tested on history"));
   }
 
   /** Six hours in which a member is down once. */
