@@ -22,6 +22,9 @@ final class RoutingReader {
 
   private static final String BY_ALL = "...";
 
+  /** Bounds the number of flushes in a run. */
+  private static final long MIN_INTERVAL_MILLIS = 1_000;
+
   private final Map<String, Receiver> receivers = new LinkedHashMap<>();
   private final Map<String, TimeInterval> intervals = new LinkedHashMap<>();
   private final List<Problem> notes;
@@ -190,7 +193,7 @@ final class RoutingReader {
     return name;
   }
 
-  private static Grouping grouping(Map<String, YamlValue> fields, Grouping inherited) {
+  private Grouping grouping(Map<String, YamlValue> fields, Grouping inherited) {
     Set<String> labels = new LinkedHashSet<>();
     for (YamlValue each : items(fields, "group_by")) {
       String name = labelName(each);
@@ -211,7 +214,7 @@ final class RoutingReader {
         duration(fields, "repeat_interval", inherited.repeatMillis()));
   }
 
-  private static long duration(Map<String, YamlValue> fields, String key, long inherited) {
+  private long duration(Map<String, YamlValue> fields, String key, long inherited) {
     YamlValue value = fields.get(key);
     if (value == null) {
       return inherited;
@@ -221,6 +224,10 @@ final class RoutingReader {
       if (millis > Long.MAX_VALUE / 1_000_000) {
         value.reject("must be at most 292y");
         return inherited;
+      }
+      if (key.equals("group_interval") && millis > 0 && millis < MIN_INTERVAL_MILLIS) {
+        notes.add(value.problem(0, "simulated as 1s, the shortest supported interval"));
+        return MIN_INTERVAL_MILLIS;
       }
       if (millis > 0 || key.equals("group_wait")) {
         return millis;

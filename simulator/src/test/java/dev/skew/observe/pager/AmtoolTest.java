@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,11 +31,12 @@ class AmtoolTest {
     "x", "y", "x1", "x y", "x,y", "x\"y", "x\\d", "x\ny", "yes", "01"
   };
 
-  @TempDir private Path folder;
+  private Path folder;
   private final Random random = new Random(1);
 
-  @BeforeAll
-  static void requireAmtool() throws InterruptedException {
+  @BeforeEach
+  void requireAmtool(@TempDir Path temporary) throws InterruptedException {
+    folder = temporary;
     RealTools.require("amtool");
   }
 

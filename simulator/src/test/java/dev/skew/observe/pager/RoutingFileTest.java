@@ -69,6 +69,15 @@ class RoutingFileTest {
   }
 
   @Test
+  void aGroupIntervalIsAtLeastOneSecond() throws Exception {
+    Routing routing =
+        Routing.read("am.yml", CONFIG.replace("route:", "route:\n  group_interval: 1ms"));
+
+    assertThat(routing.root().grouping().intervalMillis()).isEqualTo(1_000);
+    assertThat(routing.notes()).hasSize(1);
+  }
+
+  @Test
   void problemsInASecretHaveThePositionInTheManifest() {
     assertThatThrownBy(
             () -> Routing.read("am.yml", SECRET.replace("receiver: chat", "receiver: cat")))
