@@ -10,9 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,12 @@ class RealAlertmanagerTest {
   private static final String PASSWORD_HASH =
       "$2b$04$Xy5zmmMJ4eZLCMLemRxuT.3LU9B0DQhwuZ.vhZcuHa0X0WlPX3hKK";
 
-  @TempDir private Path folder;
+  private Path folder;
+
+  @BeforeEach
+  void useFolder(@TempDir Path temporary) {
+    folder = temporary;
+  }
 
   @Test
   void alertsWithChangingAnnotationsAreNotifiedAndResolvedOnDeletion() throws Exception {
@@ -42,10 +48,11 @@ class RealAlertmanagerTest {
   @Test
   @Tag("soak")
   void theBuiltInLagAlertIsNotified() throws Exception {
-    assertNotified("lagging.yaml", "", "ConsistencyLagHigh");
+    assertNotified("lagging.yaml", null, "ConsistencyLagHigh");
   }
 
-  private void assertNotified(String scenario, String rules, String... alerts) throws Exception {
+  private void assertNotified(String scenario, @Nullable String rules, String... alerts)
+      throws Exception {
     RealTools.require(PROGRAM);
     try (Webhook webhook = new Webhook()) {
       Process alertmanager = start(webhook);
@@ -54,14 +61,11 @@ class RealAlertmanagerTest {
               folder, "alertmanager = \"http://skew:p%40ss@" + address(alertmanager) + "/am\"")) {
         String order =
             new ObjectMapper()
-                .writeValueAsString(
-                    Map.of(
-                        "scenario",
-                        Files.readString(FILES.resolve(scenario)),
-                        "rules",
-                        rules,
-                        "speed",
-                        30));
+                .createObjectNode()
+                .put("scenario", Files.readString(FILES.resolve(scenario)))
+                .put("rules", rules)
+                .put("speed", 30)
+                .toString();
         String id = server.post("/api/sandboxes", order).get("id").asText();
 
         Poll.until(() -> notified(webhook, "firing").containsAll(List.of(alerts)));
