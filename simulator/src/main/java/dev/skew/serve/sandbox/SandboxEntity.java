@@ -337,18 +337,16 @@ public final class SandboxEntity
     if (plan == null) {
       return refuse(command.replyTo());
     }
-    command
-        .replyTo()
-        .tell(
-            StatusReply.success(
-                new Description(
-                    plan,
-                    state.pace(),
-                    state.handling(),
-                    state.acts(),
-                    state.checkpoints(),
-                    state.score(),
-                    status)));
+    Description description =
+        new Description(
+            plan,
+            state.pace(),
+            state.handling(),
+            state.acts(),
+            state.checkpoints(),
+            state.score(),
+            status);
+    command.replyTo().tell(StatusReply.success(description));
     return Effect().none();
   }
 
@@ -450,9 +448,7 @@ public final class SandboxEntity
     if (failed.world().equals(world)) {
       unload();
       failure = failed.reason().kind() == Kind.UNAVAILABLE ? null : failed.reason();
-      if (failure != null) {
-        worlds.alerts().onReleased(id);
-      }
+      worlds.alerts().onReleased(id);
     }
     return Effect().none();
   }
