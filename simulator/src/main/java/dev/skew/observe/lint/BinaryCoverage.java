@@ -1,6 +1,5 @@
 package dev.skew.observe.lint;
 
-import java.util.LinkedHashSet;
 import dev.skew.observe.lint.PossibleSeries.State;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -10,10 +9,10 @@ import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.Labels;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Derives the possible series of a binary operation from those of its operands. */
 final class BinaryCoverage {

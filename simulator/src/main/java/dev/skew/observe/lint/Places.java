@@ -21,8 +21,8 @@ interface Places {
     return (field, offset, reason) -> {
       YamlValue source = rule.source().get(field);
       // The expression of a Grafana rule is a translation, whose offsets are not in the file.
-boolean isTranslated = rule.source().containsKey("data");
-return source == null ? null : source.problem(isTranslated ? 0 : offset, reason);
+      boolean isTranslated = rule.source().containsKey("data");
+      return source == null ? null : source.problem(isTranslated ? 0 : offset, reason);
     };
   }
 

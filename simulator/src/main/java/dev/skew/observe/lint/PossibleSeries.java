@@ -1,13 +1,12 @@
 package dev.skew.observe.lint;
 
-import java.util.LinkedHashSet;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +62,9 @@ record PossibleSeries(State state, @Nullable Set<Labels> labels, List<Gap> gaps)
   }
 
   PossibleSeries map(UnaryOperator<Labels> change) {
-    return labels == null ? this : withLabels(new LinkedHashSet<>(labels.stream().map(change).toList()));
+    return labels == null
+        ? this
+        : withLabels(new LinkedHashSet<>(labels.stream().map(change).toList()));
   }
 
   PossibleSeries through(String rule) {

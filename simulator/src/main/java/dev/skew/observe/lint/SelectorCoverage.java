@@ -1,8 +1,5 @@
 package dev.skew.observe.lint;
 
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
@@ -28,7 +25,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Determines whether a set of series can exercise rules and queries.
@@ -50,8 +49,8 @@ public final class SelectorCoverage {
   private final Map<String, List<Rule>> writersByMetric = new TreeMap<>();
   private final Map<Expr, PossibleSeries> results = new HashMap<>(); // never iterated
   private final List<String> metrics;
-private final Deque<Expr> inProgress = new ArrayDeque<>();
-private int depth;
+  private final Deque<Expr> inProgress = new ArrayDeque<>();
+  private int depth;
 
   /** Analyzes against series with these labels, each including its metric name. */
   public SelectorCoverage(List<RuleGroup> groups, Collection<Labels> series) {
@@ -65,7 +64,8 @@ private int depth;
         }
       }
     }
-metrics = Stream.concat(seriesByMetric.keySet().stream(), writersByMetric.keySet().stream()).toList();
+    metrics =
+        Stream.concat(seriesByMetric.keySet().stream(), writersByMetric.keySet().stream()).toList();
   }
 
   /** Analyzes against all series that an in-memory source has in a time range. */
@@ -86,13 +86,18 @@ metrics = Stream.concat(seriesByMetric.keySet().stream(), writersByMetric.keySet
   }
 
   /** Tells which metrics the rules may select. */
-public static Predicate<String> metricsReadBy(List<RuleGroup> groups) {
-Set<String> names = groups.stream().flatMap(group -> group.rules().stream()).flatMap(rule -> Trees.all(rule.expression()))
-.filter(VectorSelector.class::isInstance).map(each -> ((VectorSelector) each).metric()).collect(Collectors.toSet());
-return metric -> names.contains(metric) || names.contains("");
-}
+  public static Predicate<String> metricsReadBy(List<RuleGroup> groups) {
+    Set<String> names =
+        groups.stream()
+            .flatMap(group -> group.rules().stream())
+            .flatMap(rule -> Trees.all(rule.expression()))
+            .filter(VectorSelector.class::isInstance)
+            .map(each -> ((VectorSelector) each).metric())
+            .collect(Collectors.toSet());
+    return metric -> names.contains(metric) || names.contains("");
+  }
 
-/** The label sets that a rule's expression can return; empty if they are not known. */
+  /** The label sets that a rule's expression can return; empty if they are not known. */
   Optional<Set<Labels>> labels(Rule rule) {
     return Optional.ofNullable(resultOf(rule.expression()).labels()).filter(all -> !all.isEmpty());
   }
@@ -161,7 +166,7 @@ return metric -> names.contains(metric) || names.contains("");
     if (result.state() != State.EMPTY || !result.gaps().isEmpty()) {
       return result;
     }
-    
+
     return PossibleSeries.empty(
         List.of(
             family.isEmpty()
@@ -175,26 +180,32 @@ return metric -> names.contains(metric) || names.contains("");
       return input;
     }
     Collection<Labels> kept = labels;
-for (LabelMatcher matcher : selector.matchers()) { kept = SelectorDiagnosis.filter(kept, matcher); }
-    return kept.isEmpty() ? PossibleSeries.empty(List.of()) : input.withLabels(new LinkedHashSet<>(kept));
+    for (LabelMatcher matcher : selector.matchers()) {
+      kept = SelectorDiagnosis.filter(kept, matcher);
+    }
+    return kept.isEmpty()
+        ? PossibleSeries.empty(List.of())
+        : input.withLabels(new LinkedHashSet<>(kept));
   }
 
   private PossibleSeries resultOf(Expr expression) {
-PossibleSeries result = results.get(expression);
-if (result != null) { return result; }
-if (inProgress.contains(expression)) {
-// A rule gains no series from its own output. A longer cycle is left undecided.
-return expression.equals(inProgress.peek()) ? PossibleSeries.empty(List.of()) : UNKNOWN;
-}
-inProgress.push(expression);
-result = analyze(expression);
-inProgress.pop();
-results.put(expression, result);
-return result;
-}
+    PossibleSeries result = results.get(expression);
+    if (result != null) {
+      return result;
+    }
+    if (inProgress.contains(expression)) {
+      // A rule gains no series from its own output. A longer cycle is left undecided.
+      return expression.equals(inProgress.peek()) ? PossibleSeries.empty(List.of()) : UNKNOWN;
+    }
+    inProgress.push(expression);
+    result = analyze(expression);
+    inProgress.pop();
+    results.put(expression, result);
+    return result;
+  }
 
-private PossibleSeries output(Rule rule) {
-PossibleSeries result = resultOf(rule.expression());
+  private PossibleSeries output(Rule rule) {
+    PossibleSeries result = resultOf(rule.expression());
     if (rule instanceof Rule.Alerting) {
       return result.through(rule.name()).withLabels(null);
     }
@@ -210,11 +221,15 @@ PossibleSeries result = resultOf(rule.expression());
   }
 
   private static Labels staticLabels(Rule rule) {
-    if (rule instanceof Rule.Recording recording) { return recording.labels().with(Labels.NAME, rule.name()); }
-Map<String, String> labels = new TreeMap<>();
-((Rule.Alerting) rule).labels().forEach((name, text) -> labels.put(name, text.isConstant() ? text.text() : ""));
-labels.put(AlertTransition.ALERT_NAME, rule.name());
-return Labels.of(labels);
+    if (rule instanceof Rule.Recording recording) {
+      return recording.labels().with(Labels.NAME, rule.name());
+    }
+    Map<String, String> labels = new TreeMap<>();
+    ((Rule.Alerting) rule)
+        .labels()
+        .forEach((name, text) -> labels.put(name, text.isConstant() ? text.text() : ""));
+    labels.put(AlertTransition.ALERT_NAME, rule.name());
+    return Labels.of(labels);
   }
 
   private static boolean mayWrite(Rule writer, VectorSelector selector) {

@@ -1,7 +1,5 @@
 package dev.skew.observe.lint;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -9,8 +7,10 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +27,8 @@ final class SelectorDiagnosis {
   static Gap unknownMetric(VectorSelector selector, Collection<String> known) {
     String name = selector.metric();
     // Distinct metrics have similar names, so only a very close one is suggested.
-    Optional<String> typo = Nearest.of(name, known.stream().filter(other -> isTypo(name, other)).toList());
+    Optional<String> typo =
+        Nearest.of(name, known.stream().filter(other -> isTypo(name, other)).toList());
     String detail =
         (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
             + typo.map(other -> "; did you mean " + other + "?").orElse("");
@@ -35,11 +36,12 @@ final class SelectorDiagnosis {
   }
 
   private static boolean isTypo(String name, String other) {
-    if (Math.abs(name.length() - other.length()) > 2) { return other.equals(name + "_total"); }
-int prefix = Arrays.mismatch(name.toCharArray(), other.toCharArray());
+    if (Math.abs(name.length() - other.length()) > 2) {
+      return other.equals(name + "_total");
+    }
+    int prefix = Arrays.mismatch(name.toCharArray(), other.toCharArray());
     int suffix = Arrays.mismatch(reversed(name), reversed(other));
-    return prefix >= 0
-        && prefix + suffix + 2 >= Math.max(name.length(), other.length());
+    return prefix >= 0 && prefix + suffix + 2 >= Math.max(name.length(), other.length());
   }
 
   private static char[] reversed(String text) {
@@ -64,12 +66,14 @@ int prefix = Arrays.mismatch(name.toCharArray(), other.toCharArray());
   }
 
   /** The series that satisfy a matcher, which is evaluated once per distinct value. */
-static List<Labels> filter(Collection<Labels> series, LabelMatcher matcher) {
-Map<String, Boolean> matches = new HashMap<>(); // never iterated
-return series.stream().filter(each -> matches.computeIfAbsent(each.get(matcher.name()), matcher::matches)).toList();
-}
+  static List<Labels> filter(Collection<Labels> series, LabelMatcher matcher) {
+    Map<String, Boolean> matches = new HashMap<>(); // never iterated
+    return series.stream()
+        .filter(each -> matches.computeIfAbsent(each.get(matcher.name()), matcher::matches))
+        .toList();
+  }
 
-private static List<String> values(LabelMatcher matcher, Collection<Labels> series) {
+  private static List<String> values(LabelMatcher matcher, Collection<Labels> series) {
     Set<String> values = new TreeSet<>();
     series.forEach(each -> values.add(each.get(matcher.name())));
     values.remove("");

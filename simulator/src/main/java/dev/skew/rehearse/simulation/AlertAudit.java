@@ -29,7 +29,7 @@ public final class AlertAudit {
   private final RuleErrors errors;
   private final long nowNanos;
   private final SelectorCoverage coverage;
-  
+
   private final Map<Rule, String> unevaluated = new HashMap<>(); // never iterated
   private final List<AlertDelivery> deliveries;
 
@@ -62,8 +62,6 @@ public final class AlertAudit {
                 monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
   }
 
-  
-
   /** Why the silence of a rule proves nothing; empty if the rule was tested. */
   public Optional<String> untested(Rule rule) {
     return missingData(rule).or(() -> failure(rule, 0, nowNanos));
@@ -79,12 +77,17 @@ public final class AlertAudit {
     return explain(coverage.of(rule));
   }
 
-  /** The selectors of a testable rule that match nothing, except unused sources of a recording rule. */
-List<String> unmatched(Rule rule) {
-return coverage.of(rule).gaps().stream().filter(gap -> gap.via().isEmpty() || gap.cause() != Gap.Cause.UNKNOWN_METRIC).map(Gap::message).toList();
-}
+  /**
+   * The selectors of a testable rule that match nothing, except unused sources of a recording rule.
+   */
+  List<String> unmatched(Rule rule) {
+    return coverage.of(rule).gaps().stream()
+        .filter(gap -> gap.via().isEmpty() || gap.cause() != Gap.Cause.UNKNOWN_METRIC)
+        .map(Gap::message)
+        .toList();
+  }
 
-boolean firesWithoutData(Rule rule) {
+  boolean firesWithoutData(Rule rule) {
     return coverage.of(rule).firesWithoutData();
   }
 
@@ -184,8 +187,10 @@ boolean firesWithoutData(Rule rule) {
       reasons.add(rule.name() + ": " + reason.get());
     }
     config.skipped().forEach(rule -> reasons.add(rule.toString()));
-    if (reasons.isEmpty() && config.ignored().isEmpty()) { return Optional.of("no alert has a paging severity"); }
-return summarize(reasons).map(all -> "no paging alert can be exercised: " + all);
+    if (reasons.isEmpty() && config.ignored().isEmpty()) {
+      return Optional.of("no alert has a paging severity");
+    }
+    return summarize(reasons).map(all -> "no paging alert can be exercised: " + all);
   }
 
   /** Why routing delivers none of the tested rules that may page; empty if it may deliver one. */

@@ -22,14 +22,19 @@ record AlertGate(
   Optional<Caveat> alert(Probe.OfAlert probe, double count) {
     return untested(probe, count)
         .map(Caveat::notTested)
-        .or(() -> probe.condition().holds(0) ? Optional.empty() : delivery(probe.alert())).or(() -> count == 0 ? partlyTested(probe.alert()) : Optional.empty()); }
+        .or(() -> probe.condition().holds(0) ? Optional.empty() : delivery(probe.alert()))
+        .or(() -> count == 0 ? partlyTested(probe.alert()) : Optional.empty());
+  }
 
-private Optional<Caveat> partlyTested(String alert) {
-List<String> unmatched = rulesOf(alert).stream().flatMap(rule -> audit.unmatched(rule).stream()).toList();
-return AlertAudit.summarize(unmatched).map(reason -> Caveat.note("partly tested: " + reason));
-}
+  private Optional<Caveat> partlyTested(String alert) {
+    List<String> unmatched =
+        rulesOf(alert).stream().flatMap(rule -> audit.unmatched(rule).stream()).toList();
+    return AlertAudit.summarize(unmatched).map(reason -> Caveat.note("partly tested: " + reason));
+  }
 
-private List<Rule.Alerting> rulesOf(String alert) { return config.alerts().stream().filter(rule -> rule.name().equals(alert)).toList(); }
+  private List<Rule.Alerting> rulesOf(String alert) {
+    return config.alerts().stream().filter(rule -> rule.name().equals(alert)).toList();
+  }
 
   private Optional<String> untested(Probe.OfAlert probe, double count) {
     List<Rule.Alerting> rules = rulesOf(probe.alert());

@@ -67,9 +67,9 @@ final class FailureSeries {
     for (Topology.Node member : members) {
       String peer = MemberId.of(member.id());
       if (!peer.equals(self)) {
-// Followers exchange messages only during an election.
-series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_bytes_total", "To", peer));
-series.add(Labels.of(Labels.NAME, "etcd_network_peer_received_bytes_total", "From", peer));
+        // Followers exchange messages only during an election.
+        series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_bytes_total", "To", peer));
+        series.add(Labels.of(Labels.NAME, "etcd_network_peer_received_bytes_total", "From", peer));
         series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_failures_total", "To", peer));
         series.add(
             Labels.of(

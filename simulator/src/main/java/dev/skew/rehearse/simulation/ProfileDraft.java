@@ -59,10 +59,12 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
   }
 
   private static boolean canClose(Gap gap, VectorSelector selector, ScrapeJob job) {
-return gap.mismatches().stream().map(each -> each.matcher().name()).allMatch(name -> name.equals("le") || isTargetLabel(name, selector, job));
-}
+    return gap.mismatches().stream()
+        .map(each -> each.matcher().name())
+        .allMatch(name -> name.equals("le") || isTargetLabel(name, selector, job));
+  }
 
-private static boolean isTargetLabel(String name, VectorSelector selector, ScrapeJob job) {
+  private static boolean isTargetLabel(String name, VectorSelector selector, ScrapeJob job) {
     return TARGET_LABEL.matcher(name).matches()
         && series(selector, job).noneMatch(each -> each.has(name));
   }

@@ -26,11 +26,11 @@ public record ProfileProposal(
   /** The best profile found, if it beats the current one. A built-in profile wins a tie. */
   public static Optional<ProfileProposal> find(List<RuleGroup> groups, MonitoringProfile current) {
     return find(groups, new SelectorCoverage(groups, ReferenceSeries.of(current)));
-}
+  }
 
-/** The same, given the coverage of the reference series under the current profile. */
-public static Optional<ProfileProposal> find(List<RuleGroup> groups, SelectorCoverage current) {
-List<RuleCoverage> now = AlertingConfig.of(groups).alerts().stream().map(current::of).toList();
+  /** The same, given the coverage of the reference series under the current profile. */
+  public static Optional<ProfileProposal> find(List<RuleGroup> groups, SelectorCoverage current) {
+    List<RuleCoverage> now = AlertingConfig.of(groups).alerts().stream().map(current::of).toList();
     boolean lacksOnlyMetrics =
         now.stream()
             .filter(each -> !each.isTestable())
@@ -62,7 +62,8 @@ List<RuleCoverage> now = AlertingConfig.of(groups).alerts().stream().map(current
     Set<ProfileDraft> tried = new HashSet<>(Set.of(draft));
     Optional<ProfileProposal> best = Optional.empty();
     for (int i = 0; i < coverage.size() && tried.size() <= MAX_CANDIDATES; i++) {
-      ProfileDraft next = coverage.get(i).isTestable() ? draft : draft.closing(coverage.get(i).gaps());
+      ProfileDraft next =
+          coverage.get(i).isTestable() ? draft : draft.closing(coverage.get(i).gaps());
       Optional<MonitoringProfile> profile = tried.add(next) ? next.read() : Optional.empty();
       if (profile.isPresent()) {
         List<RuleCoverage> result = coverage(groups, profile.get());
@@ -79,7 +80,12 @@ List<RuleCoverage> now = AlertingConfig.of(groups).alerts().stream().map(current
   }
 
   private static List<RuleCoverage> coverage(List<RuleGroup> groups, MonitoringProfile profile) {
-    SelectorCoverage coverage = new SelectorCoverage(groups, ReferenceSeries.byJob(profile, SelectorCoverage.metricsReadBy(groups)).values().stream().flatMap(List::stream).toList());
+    SelectorCoverage coverage =
+        new SelectorCoverage(
+            groups,
+            ReferenceSeries.byJob(profile, SelectorCoverage.metricsReadBy(groups)).values().stream()
+                .flatMap(List::stream)
+                .toList());
     return AlertingConfig.of(groups).alerts().stream().map(coverage::of).toList();
   }
 

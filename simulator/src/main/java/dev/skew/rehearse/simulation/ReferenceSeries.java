@@ -1,6 +1,5 @@
 package dev.skew.rehearse.simulation;
 
-import java.util.function.Predicate;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeTarget;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -46,11 +46,11 @@ public final class ReferenceSeries {
 
   /** The same, by default job name. */
   public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
-return byJob(profile, metric -> true);
-}
+    return byJob(profile, metric -> true);
+  }
 
-/** Only the series whose metric, before relabeling, is wanted. */
-static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> isWanted) {
+  /** Only the series whose metric, before relabeling, is wanted. */
+  static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> isWanted) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
     Map<String, List<Labels>> stored = new TreeMap<>();
     for (DiscoveredTarget target : DiscoveredTarget.of(SCENARIO.topology())) {
@@ -64,7 +64,8 @@ static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<Stri
                   if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
                     series.add(
                         resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
-                  } else if (isWanted.test(each.metric())) { scraped.add(
+                  } else if (isWanted.test(each.metric())) {
+                    scraped.add(
                         profile.mode() == Mode.V3
                             ? each
                             : each.with("le", each.get("le").replaceFirst("\\.0$", "")));

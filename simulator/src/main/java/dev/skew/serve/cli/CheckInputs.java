@@ -86,8 +86,7 @@ final class CheckInputs {
 
   private static Input read(Path file) {
     try {
-      String text =
-          InputFiles.anyText(file);
+      String text = InputFiles.anyText(file);
       return new Input(file, text, FileKind.of(text), List.of());
     } catch (BadInputException e) {
       return failed(file, e.problems());

@@ -1,6 +1,5 @@
 package dev.skew.serve.result;
 
-import java.util.EnumMap;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,20 +38,29 @@ public final class CheckedRules {
   private final Optional<ProfileProposal> proposal;
 
   /** The groups of the text report, in order. */
-private enum Status {
-TESTABLE("testable"), PARTLY("partly"), LABEL_MISMATCH("not tested"), UNKNOWN_METRIC("not tested");
+  private enum Status {
+    TESTABLE("testable"),
+    PARTLY("partly"),
+    LABEL_MISMATCH("not tested"),
+    UNKNOWN_METRIC("not tested");
 
-private final String word;
+    private final String word;
 
-Status(String word) { this.word = word; }
+    Status(String word) {
+      this.word = word;
+    }
 
-static Status of(RuleCoverage coverage) {
-if (coverage.isTestable()) { return coverage.gaps().isEmpty() ? TESTABLE : PARTLY; }
-return coverage.gaps().stream().anyMatch(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC) ? UNKNOWN_METRIC : LABEL_MISMATCH;
-}
-}
+    static Status of(RuleCoverage coverage) {
+      if (coverage.isTestable()) {
+        return coverage.gaps().isEmpty() ? TESTABLE : PARTLY;
+      }
+      return coverage.gaps().stream().anyMatch(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
+          ? UNKNOWN_METRIC
+          : LABEL_MISMATCH;
+    }
+  }
 
-public CheckedRules(List<RuleFile> files, MonitoringProfile profile) {
+  public CheckedRules(List<RuleFile> files, MonitoringProfile profile) {
     this.all = RuleFile.merge("", files);
     this.alerts = alertsOf(all);
     this.coverage =
@@ -89,25 +98,29 @@ public CheckedRules(List<RuleFile> files, MonitoringProfile profile) {
             ? ""
             : "; " + Words.count(all.skipped().size(), "rule") + " skipped");
     Map<Status, List<String>> lines = new EnumMap<>(Status.class);
-for (Rule.Alerting alert : alerts) {
-RuleCoverage result = coverage.of(alert);
-Status status = Status.of(result);
-String reason = result.gaps().isEmpty() ? "" : ": " + result.reason(all.skipped());
-if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
-lines.computeIfAbsent(status, key -> new ArrayList<>()).add("  %-10s  %s%s".formatted(status.word, title(alert), reason));
-}
-}
-lines.values().forEach(group -> printLimited(out, group, verbose));
-proposal.ifPresent(better -> print(out, better));
+    for (Rule.Alerting alert : alerts) {
+      RuleCoverage result = coverage.of(alert);
+      Status status = Status.of(result);
+      String reason = result.gaps().isEmpty() ? "" : ": " + result.reason(all.skipped());
+      if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
+        lines
+            .computeIfAbsent(status, key -> new ArrayList<>())
+            .add("  %-10s  %s%s".formatted(status.word, title(alert), reason));
+      }
+    }
+    lines.values().forEach(group -> printLimited(out, group, verbose));
+    proposal.ifPresent(better -> print(out, better));
   }
 
   private static void printLimited(PrintStream out, List<String> lines, boolean verbose) {
-int shown = verbose ? lines.size() : Math.min(lines.size(), MAX_SHOWN);
-lines.subList(0, shown).forEach(out::println);
-if (shown < lines.size()) { out.printf("  ... and %d more; see --verbose%n", lines.size() - shown); }
-}
+    int shown = verbose ? lines.size() : Math.min(lines.size(), MAX_SHOWN);
+    lines.subList(0, shown).forEach(out::println);
+    if (shown < lines.size()) {
+      out.printf("  ... and %d more; see --verbose%n", lines.size() - shown);
+    }
+  }
 
-private void print(PrintStream out, ProfileProposal better) {
+  private void print(PrintStream out, ProfileProposal better) {
     String gain = better.testable() + " of " + alerts.size() + " can be exercised";
     if (better.builtIn().isPresent()) {
       out.printf("%nWith --profile %s, %s.%n", better.builtIn().get(), gain);
@@ -118,7 +131,8 @@ private void print(PrintStream out, ProfileProposal better) {
   }
 
   /** Prints the alerts that would reach no one in the year from now. */
-  public void printDelivery(PrintStream out, Path file, Routing routing, long nowMillis, boolean verbose) {
+  public void printDelivery(
+      PrintStream out, Path file, Routing routing, long nowMillis, boolean verbose) {
     if (alerts.isEmpty()) {
       return;
     }

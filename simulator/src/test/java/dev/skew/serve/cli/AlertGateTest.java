@@ -102,14 +102,15 @@ class AlertGateTest {
     assertFails(run(SILENT, rules), "NOT TESTED", "rule r failed to evaluate");
   }
 
-  @Test void unmatchedOperandOfOrIsNotedAndPasses() throws IOException {
-Answer answer = run(SILENT, "{ alert: A, expr: sum(up) > 99 or missing > 0 }");
+  @Test
+  void unmatchedOperandOfOrIsNotedAndPasses() throws IOException {
+    Answer answer = run(SILENT, "{ alert: A, expr: sum(up) > 99 or missing > 0 }");
 
-assertThat(answer.exitCode()).isZero();
-assertThat(answer.out()).contains("was 0; partly tested: missing matches no series");
-}
+    assertThat(answer.exitCode()).isZero();
+    assertThat(answer.out()).contains("was 0; partly tested: missing matches no series");
+  }
 
-@Test
+  @Test
   void skippedRuleIsNotTested() throws IOException {
     String rules =
         write(

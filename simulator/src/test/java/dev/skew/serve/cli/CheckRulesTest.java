@@ -115,8 +115,13 @@ class CheckRulesTest {
     assumeTrue(Files.isDirectory(reference), "no public monitoring files in " + reference);
 
     assertThat(
-            check(reference.toString()).out().lines().filter(line -> line.matches(".*:\\d+:\\d+: .* \\([a-z-]+\\)")))
-.satisfiesExactly(first -> assertThat(first).contains("thanos/alerts.yaml:209:", "no-partner"), second -> assertThat(second).contains("thanos/alerts.yaml:550:", "no-buckets"));
+            check(reference.toString())
+                .out()
+                .lines()
+                .filter(line -> line.matches(".*:\\d+:\\d+: .* \\([a-z-]+\\)")))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("thanos/alerts.yaml:209:", "no-partner"),
+            second -> assertThat(second).contains("thanos/alerts.yaml:550:", "no-buckets"));
   }
 
   private String rules(String name, String rules) throws IOException {
