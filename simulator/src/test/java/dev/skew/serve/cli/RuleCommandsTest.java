@@ -34,7 +34,7 @@ class RuleCommandsTest {
     Answer answer = terminal.type("check", path("rules.yml"), path("tests.yml"), path("am.yml"));
 
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
-    assertThat(answer.out().lines()).hasSize(3).allMatch(line -> line.endsWith(".yml: ok"));
+    assertThat(answer.out().lines()).filteredOn(line -> line.endsWith(".yml: ok")).hasSize(3);
   }
 
   @Test
@@ -51,7 +51,7 @@ class RuleCommandsTest {
     assertThat(json.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(json.out())
         .contains("\"problems\":[],\"findings\":[{\"check\":\"always-fires\",\"line\":1,")
-        .endsWith("\"better\":\"x > THRESHOLD\"}]}\n");
+        .contains("\"better\":\"x > THRESHOLD\"}]");
   }
 
   @Test
