@@ -113,11 +113,7 @@ final class MonitoringOptions {
     if (!rules.isEmpty()) {
       RuleFiles files = RuleFiles.read(rules, Model.DEFAULT, profile.value().dialect());
       files.printNotes(console);
-      fields.put(
-          "rules",
-          files.sources().stream()
-              .map(file -> Map.of("name", file.name(), "text", file.text()))
-              .toList());
+      fields.put("rules", files.files().stream().map(this::requestItem).toList());
     }
     routingSource().ifPresent(source -> fields.put("routing", source.text()));
     return fields;
@@ -132,11 +128,10 @@ final class MonitoringOptions {
     if (scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
       return read;
     }
-    List<Path> builtIn =
-        BuiltIns.all(BuiltIns.Kind.RULES).stream().map(BuiltIns.Entry::file).toList();
+
     List<RuleFiles.Entry> files = new ArrayList<>();
     for (RuleFiles.Entry file : read.files()) {
-      if (builtIn.contains(file.path()) && !paths.contains(file.path())) {
+      if (isBuiltInName(file, paths)) {
         String text = new BuiltInQueries(scenario).adapt(file.text());
         files.add(
             new RuleFiles.Entry(
@@ -148,6 +143,21 @@ final class MonitoringOptions {
     List<RuleGroup> groups =
         files.stream().flatMap(file -> file.rules().groups().stream()).toList();
     return new RuleFiles(paths, groups, scenario.model(), files, read.notes());
+  }
+
+  private static boolean isBuiltInName(RuleFiles.Entry file, List<Path> arguments) {
+    return !arguments.contains(file.path())
+        && BuiltIns.all(BuiltIns.Kind.RULES).stream()
+            .anyMatch(each -> each.file().equals(file.path()));
+  }
+
+  /** The server adapts a built-in file to the profile if it has its original name. */
+  private Map<String, String> requestItem(RuleFiles.Entry file) {
+    String name =
+        isBuiltInName(file, rules)
+            ? String.valueOf(file.path().getFileName())
+            : file.rules().name();
+    return Map.of("name", name, "text", SourceText.ofRules(name, file.text()).text());
   }
 
   private static RuleFile parse(SourceText file, Scenario scenario) throws BadInputException {

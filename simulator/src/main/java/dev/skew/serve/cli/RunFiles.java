@@ -77,10 +77,6 @@ final class RunFiles implements Closeable {
     return all;
   }
 
-  void beginRecording(ScenarioFile file, RunRequest request, String version) {
-    beginRecording(file, request, version, RuleFiles.NONE, Optional.empty());
-  }
-
   void beginRecording(
       ScenarioFile file,
       RunRequest request,
@@ -101,7 +97,7 @@ final class RunFiles implements Closeable {
               request.scenario().model(),
               request.scenario().monitoring().source(),
               rules.sources().stream()
-                  .map(each -> new SourceText(each.name(), each.text()))
+                  .map(each -> SourceText.ofRules(each.name(), each.text()))
                   .toList(),
               routing));
     }

@@ -48,6 +48,10 @@ class MonitoringOptionsTest {
             rules:
               - { record: 'etcd:up', expr: 'up{job="kube-etcd"}' }
               - { alert: MemberGone, expr: 'etcd:up == 0' }
+        ---
+        apiVersion: v1
+        kind: Secret
+        stringData: { password: token-4711 }
         """);
     write(
         "am.yml",
