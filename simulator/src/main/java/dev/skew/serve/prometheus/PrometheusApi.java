@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.promql.PromqlException;
+import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlRangeException;
 import dev.skew.observe.promql.PromqlTimeoutException;
 import dev.skew.rehearse.simulation.Monitoring;
@@ -50,11 +51,12 @@ public final class PrometheusApi {
     WallDates dates = new WallDates(clock);
     long scrapeMillis = monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
     Remarks remarks = new Remarks(monitoring.series(), scrapeMillis);
+    PromqlOptions options = monitoring.profile().promqlOptions();
     QueryEndpoints queries =
-        new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, remarks);
+        new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, remarks, options);
     RuleEndpoints rules = new RuleEndpoints(monitoring, dates, remarks);
     TargetEndpoints targets = new TargetEndpoints(monitoring, dates);
-    this.series = new SeriesEndpoints(monitoring.series(), clock, nowMillis);
+    this.series = new SeriesEndpoints(monitoring.series(), clock, nowMillis, options);
     // There is no status/flags: some releases of Grafana take whoever has it for Thanos.
     this.endpoints =
         Map.ofEntries(

@@ -2,7 +2,6 @@ package dev.skew.serve.prometheus;
 
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlParseException;
@@ -24,14 +23,18 @@ final class QueryEndpoints {
   private final LongSupplier nowMillis;
   private final QueryLimits limits;
   private final Remarks remarks;
-  private final PromqlEngine reader = new PromqlEngine(PromqlOptions.of(Mode.V3));
+  private final PromqlEngine reader;
+  private final PromqlOptions options;
 
   QueryEndpoints(
       SeriesSource series,
       ClockMap clock,
       LongSupplier nowMillis,
       QueryLimits limits,
-      Remarks remarks) {
+      Remarks remarks,
+      PromqlOptions options) {
+    this.options = options;
+    this.reader = new PromqlEngine(options);
     this.series = series;
     this.clock = clock;
     this.nowMillis = nowMillis;
@@ -103,12 +106,11 @@ final class QueryEndpoints {
     long timeoutNanos = timeoutMillis * 1_000_000;
     long begun = System.nanoTime();
     return new PromqlEngine(
-        PromqlOptions.of(Mode.V3)
-            .withLimits(
-                new PromqlOptions.Limits(
-                    limits.points(),
-                    limits.samples(),
-                    () -> System.nanoTime() - begun >= timeoutNanos)));
+        options.withLimits(
+            new PromqlOptions.Limits(
+                limits.points(),
+                limits.samples(),
+                () -> System.nanoTime() - begun >= timeoutNanos)));
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.skew.serve.prometheus;
 
-import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlParseException;
@@ -27,9 +26,11 @@ final class SeriesEndpoints {
   private final TimeSeriesStore store;
   private final ClockMap clock;
   private final LongSupplier nowMillis;
-  private final PromqlEngine reader = new PromqlEngine(PromqlOptions.of(Mode.V3));
+  private final PromqlEngine reader;
 
-  SeriesEndpoints(TimeSeriesStore store, ClockMap clock, LongSupplier nowMillis) {
+  SeriesEndpoints(
+      TimeSeriesStore store, ClockMap clock, LongSupplier nowMillis, PromqlOptions options) {
+    this.reader = new PromqlEngine(options);
     this.nowMillis = nowMillis;
     this.store = store;
     this.clock = clock;

@@ -3,7 +3,7 @@ package dev.skew.serve.prometheus;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.ScrapeAnswer;
-import dev.skew.observe.telemetry.ScrapeSettings;
+import dev.skew.observe.telemetry.TargetConfig;
 import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.rehearse.simulation.Monitoring;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class TargetEndpoints {
     this.dates = dates;
   }
 
-  /** None is ever dropped. */
+  /** Targets that relabeling drops are not listed. */
   ApiResult targets(Parameters parameters) {
     boolean wantsActive = List.of("", "any", "active").contains(parameters.text("state"));
     List<TargetStatus> targets = wantsActive ? monitoring.targets() : List.of();
@@ -44,10 +44,10 @@ final class TargetEndpoints {
   }
 
   private void write(TargetStatus target, JsonGenerator json) throws IOException {
-    ScrapeSettings settings = monitoring.scrapeSettings();
+    TargetConfig settings = target.config();
     String interval = Durations.format(settings.intervalNanos() / NANOS_PER_MILLI);
     String timeout = Durations.format(settings.timeoutNanos() / NANOS_PER_MILLI);
-    String address = target.labels().get("instance");
+    String address = settings.identity().get("instance");
     String url = "http://" + address + "/metrics";
     Map<String, String> discovered = target.labels().toMap();
     discovered.remove("instance");
