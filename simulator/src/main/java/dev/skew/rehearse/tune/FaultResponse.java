@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.tune.Score.Found;
 import dev.skew.rehearse.tune.Tuning.OfRule;
 import java.util.ArrayList;
@@ -41,6 +42,18 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
 
   public Optional<Cell> cell(String rule) {
     return alerts.stream().filter(each -> each.rule.equals(rule)).findFirst();
+  }
+
+  /** Whether an alert was not delivered only because another alert inhibited it. */
+  public static boolean isInhibited(Cell cell, Tuning tuning) {
+    return cell.level == Level.UNDELIVERED
+        && tuning.rules().stream()
+            .filter(rule -> rule.name().equals(cell.rule))
+            .flatMap(rule -> rule.delivery().problems().stream())
+            .map(Undelivered::cause)
+            .distinct()
+            .toList()
+            .equals(List.of(Undelivered.Cause.INHIBITED));
   }
 
   /** The first page of any rule, timed at its delivery. */

@@ -20,8 +20,8 @@ public record Gate(
     boolean allowsUntested,
     boolean allowsUndelivered) {
 
-  public static final String ALL_TESTED = "all rules are tested";
-  public static final String ALL_DELIVERED = "all alerts can be delivered";
+  public static final String ALL_TESTED = "rule coverage";
+  public static final String ALL_DELIVERED = "alert delivery";
 
   public Gate {
     requirements = List.copyOf(requirements);
@@ -42,7 +42,8 @@ public record Gate(
         results.add(
             new Judged(each.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
       } else if (each.isPerFault()) {
-        score
+        Score counted = each.measure() == Requirement.Measure.PAGE_RECALL ? tuning.paged() : score;
+        counted
             .found()
             .forEach(
                 (fault, found) ->
@@ -56,7 +57,7 @@ public record Gate(
           new Judged(
               ALL_TESTED,
               Status.NOT_TESTED,
-              untested.size() + " untested",
+              untested.size() + (untested.size() == 1 ? " rule" : " rules"),
               untested.stream().map(each -> each.rule() + ": " + each.reason()).toList()));
     }
     List<String> dropped = dropped(tuning);

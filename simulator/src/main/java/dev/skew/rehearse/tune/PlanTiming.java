@@ -13,11 +13,11 @@ public record PlanTiming(long warmUpMillis, long faultMillis, long recoveryMilli
   private static final long MINUTE = 60_000;
 
   /** Time for symptoms to build up and for Alertmanager to notify. */
-  private static final long MARGIN_MILLIS = 5 * MINUTE;
+  private static final long MARGIN_MILLIS = 3 * MINUTE;
 
   static PlanTiming of(List<RuleInputs> rules) {
     long window = 0;
-    long fault = MARGIN_MILLIS;
+    long fault = 7 * MINUTE;
     for (RuleInputs rule : rules) {
       window = Math.max(window, rule.windowMillis());
       fault =
@@ -28,9 +28,7 @@ public record PlanTiming(long warmUpMillis, long faultMillis, long recoveryMilli
                   + rule.intervalMillis());
     }
     return new PlanTiming(
-        wholeMinutes(window + 2 * MINUTE),
-        wholeMinutes(fault + MARGIN_MILLIS),
-        wholeMinutes(Math.min(window, 5 * MINUTE) + 2 * MINUTE));
+        wholeMinutes(window + 2 * MINUTE), wholeMinutes(fault + MARGIN_MILLIS), MARGIN_MILLIS);
   }
 
   public long durationMillis() {

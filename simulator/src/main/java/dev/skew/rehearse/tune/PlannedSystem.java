@@ -181,8 +181,7 @@ enum PlannedSystem {
   /** All scrape jobs of the topology. */
   List<String> jobs() {
     return switch (this) {
-      case CLOCKS, HOSTS -> List.of("service", "node");
-      case CLIENTS -> List.of("service", "node", "client");
+      case CLIENTS, CLOCKS, HOSTS -> List.of("service", "node", "client");
       default -> List.of(job, "node", "client");
     };
   }
@@ -193,8 +192,13 @@ enum PlannedSystem {
 
   /** The scenario sections that define the cluster and its load. */
   String topology() {
+    String name =
+        switch (this) {
+          case CLIENTS, CLOCKS, HOSTS -> "servers";
+          default -> label();
+        };
     try (InputStream in =
-        Objects.requireNonNull(PlannedSystem.class.getResourceAsStream(label() + ".yaml"))) {
+        Objects.requireNonNull(PlannedSystem.class.getResourceAsStream(name + ".yaml"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -35,6 +35,11 @@ final class Planner {
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
   private final Map<VectorSelector, Set<PlannedSystem>> systemsBySelector = new HashMap<>();
 
+  private final IdentityHashMap<Rule.Alerting, Placement> placed = new IdentityHashMap<>();
+
+  /** The scenarios that have the series of a rule. */
+  private record Placement(String rule, List<String> scenarios) {}
+
   Planner(MonitoringProfile profile) {
     this.seriesByJob = ReferenceSeries.byJob(profile);
   }
@@ -75,6 +80,9 @@ final class Planner {
                 "it combines the metrics of several systems; use a scenario that has all of them"));
       } else {
         select(inputs, possible);
+        placed.put(
+            rule,
+            new Placement(names.get(i), possible.stream().map(PlannedSystem::label).toList()));
       }
     }
   }
@@ -147,7 +155,16 @@ final class Planner {
         .findFirst();
   }
 
-  Optional<UntestedRule> untested(Rule.Alerting rule) {
+  Optional<UntestedRule> untested(Rule.Alerting rule, List<PlannedScenario> scenarios) {
+    Placement place = placed.get(rule);
+    if (place != null
+        && scenarios.stream().noneMatch(each -> place.scenarios.contains(each.name()))) {
+      return Optional.of(
+          new UntestedRule(
+              place.rule,
+              Cause.NO_SERIES,
+              "no selected fault belongs to a system that it monitors"));
+    }
     return Optional.ofNullable(untested.get(rule));
   }
 

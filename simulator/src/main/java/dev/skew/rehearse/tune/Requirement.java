@@ -23,6 +23,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   /** What can be asked for. */
   enum Measure {
     RECALL("recall", "a ratio such as 0.95 or 95%"),
+    PAGE_RECALL("page-recall", "a ratio such as 0.95 or 95%"),
     PRECISION("precision", "a ratio such as 0.95 or 95%"),
     P50_DELAY("p50-delay", "a duration such as 2m"),
     P95_DELAY("p95-delay", "a duration such as 2m"),
@@ -44,7 +45,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
           int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
           return Double.parseDouble(rate.group(1)) * perWeek;
         }
-      } else if (this == RECALL || this == PRECISION) {
+      } else if (this == RECALL || this == PAGE_RECALL || this == PRECISION) {
         if (SHARE.matcher(text).matches()) {
           double value = Double.parseDouble(text.replace("%", ""));
           double ratio = text.endsWith("%") ? value / 100 : value;
@@ -75,7 +76,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     /** For example, {@code not met, measured 0 % [0, 66]}. */
     public String verdict() {
       return status == Status.NOT_TESTED
-          ? "not tested, " + found
+          ? "not tested, " + (found.equals("-") ? "no data" : found)
           : (isMet() ? "met" : "not met") + ", measured " + found;
     }
 
@@ -162,7 +163,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
   Judged judge(NamedFault fault, Found found) {
     String about = " for " + fault.label();
-    if (measure == Measure.RECALL) {
+    if (measure == Measure.RECALL || measure == Measure.PAGE_RECALL) {
       return judged(about, found.recall().value(), Figures.share(found.recall()));
     }
     int percent = measure == Measure.P50_DELAY ? 50 : measure == Measure.P95_DELAY ? 95 : 99;

@@ -94,6 +94,6 @@ public final class TuningPlan {
   }
 
   Optional<UntestedRule> untested(Rule.Alerting rule) {
-    return planner.untested(rule);
+    return planner.untested(rule, scenarios);
   }
 }

@@ -176,6 +176,7 @@ final class TuneCommand implements Callable<Integer> {
     TuneScenarios.Selection selection = scenarios.read(services, console);
     RuleFiles files = read(rules, selection);
     Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
+    routes.notes().forEach(note -> console.err().println("note: " + note));
     RuleBook book = book(files, routes);
     Optional<RuleBook> old =
         against.isEmpty() ? Optional.empty() : Optional.of(book(read(against, selection), routes));
@@ -268,6 +269,9 @@ final class TuneCommand implements Callable<Integer> {
             options,
             seeds().last() + 1,
             seeds().last() + seeds().count());
+    if (history.isGiven()) {
+      console.out().println("Repeat the history options to include its false positives.");
+    }
   }
 
   /** Before the runs, so that a bad path costs nothing. */

@@ -14,8 +14,8 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
 
   static final List<String> LEGEND =
       List.of(
-          "Median time to fire: P pages, w only warns, x reaches nobody, ? in some runs.",
-          "'paged' is the time to the first page (m:ss), including Alertmanager delays.");
+          "Median time to fire: P pages, w only warns, i inhibited, x reaches nobody,",
+          "? in some runs. 'paged' is the time to the first page, after routing (m:ss).");
 
   List<String> lines(int width) {
     List<String> alerts = FaultResponse.alertsOf(rows);
@@ -25,7 +25,7 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
     for (int i = 0; i < alerts.size(); i++) {
       String alert = alerts.get(i);
       List<String> column =
-          column(Integer.toString(i + 1), row -> row.cell(alert).map(TuneMatrix::text).orElse("."));
+          column(Integer.toString(i + 1), row -> row.cell(alert).map(this::text).orElse("."));
       if (block.get(0).length() + 1 + column.get(0).length() > width) {
         lines.addAll(block);
         lines.add("");
@@ -50,12 +50,12 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
         + " ";
   }
 
-  private static String text(FaultResponse.Cell cell) {
+  private String text(FaultResponse.Cell cell) {
     String mark =
         switch (cell.level()) {
           case PAGES -> "P";
           case WARNS -> "w";
-          default -> "x";
+          default -> FaultResponse.isInhibited(cell, tuning) ? "i" : "x";
         };
     long seconds = Math.round(cell.seconds());
     return mark

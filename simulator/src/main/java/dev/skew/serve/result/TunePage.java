@@ -85,7 +85,12 @@ final class TunePage {
               alert,
               "cells",
               faults.stream()
-                  .map(fault -> fault.cell(alert).map(TunePage::cell).orElse(cell("none", "")))
+                  .map(
+                      fault ->
+                          fault
+                              .cell(alert)
+                              .map(each -> cell(each, tuning))
+                              .orElse(cell("none", "")))
                   .toList()));
     }
     rows.add(
@@ -105,15 +110,18 @@ final class TunePage {
 
   private static Map<String, String> result(FaultResponse fault, Tuning tuning) {
     String level = fault.level().label();
-    return fault.firstPage(tuning).map(TunePage::cell).orElse(cell(level, level.replace('-', ' ')));
+    return fault
+        .firstPage(tuning)
+        .map(each -> cell(each, tuning))
+        .orElse(cell(level, level.replace('-', ' ')));
   }
 
-  private static Map<String, String> cell(FaultResponse.Cell cell) {
+  private static Map<String, String> cell(FaultResponse.Cell cell, Tuning tuning) {
     Found found = cell.found();
     String share =
         found.times() < found.of() ? " (%d of %d)".formatted(found.times(), found.of()) : "";
-    return cell(
-        cell.level().label(), cell.level().label() + " " + Figures.delay(cell.seconds()) + share);
+    String level = FaultResponse.isInhibited(cell, tuning) ? "inhibited" : cell.level().label();
+    return cell(level, level + " " + Figures.delay(cell.seconds()) + share);
   }
 
   private static Map<String, String> cell(String style, String text) {

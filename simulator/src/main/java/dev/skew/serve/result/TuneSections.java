@@ -190,7 +190,7 @@ public final class TuneSections {
   }
 
   private TuneSection undelivered() {
-    TuneSection section = TuneSection.of("Alerts that reached nobody");
+    TuneSection section = TuneSection.of("Notifications that were not sent");
     evaluated.forEach(
         rule ->
             Figures.undelivered(rule).forEach(reason -> section.say(rule.name() + ": " + reason)));
@@ -212,15 +212,18 @@ public final class TuneSections {
   private TuneSection untested() {
     TuneSection section = TuneSection.of("Rules not tested");
     boolean isSummary = !isDetailed && report.untested().size() > MAX_LISTED;
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
     Map<String, List<String>> byPrefix = new TreeMap<>();
     for (UntestedRule each : report.untested()) {
       if (isSummary && each.unknownMetric().isPresent()) {
         String prefix = each.unknownMetric().get().replaceFirst("([_:]).*", "$1*");
         byPrefix.computeIfAbsent(prefix, key -> new ArrayList<>()).add(each.rule());
       } else {
-        section.say(each.rule() + ": " + each.reason());
+        byReason.computeIfAbsent(each.reason(), key -> new ArrayList<>()).add(each.rule());
       }
     }
+    byReason.forEach(
+        (reason, rules) -> section.say(String.join(", ", abridged(rules)) + ": " + reason));
     byPrefix.forEach(
         (prefix, rules) ->
             section.say(
@@ -229,6 +232,10 @@ public final class TuneSections {
       section.say("Use --details to list each rule with its selectors.");
     }
     report.proposal().ifPresent(each -> propose(each, section));
+    if (report.proposal().isEmpty() && evaluated.isEmpty() && section.hasContent()) {
+      section.say(
+          "Use --profile to give simulated metrics your names, or skew backtest to evaluate the rules on your own history.");
+    }
     return section;
   }
 
@@ -272,6 +279,10 @@ public final class TuneSections {
     rulesByNote.forEach(
         (note, rules) -> section.say(String.join(", ", abridged(rules)) + ": " + note));
     tuning.notes().forEach(section::say);
+    if (report.plan().isPresent() && !evaluated.isEmpty()) {
+      section.say(
+          "Planned clusters are small and serve 2 to 4 requests/s. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
+    }
     return section;
   }
 

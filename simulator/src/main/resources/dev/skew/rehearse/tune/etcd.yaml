@@ -2,6 +2,8 @@ topology:
   nodes:
     - { role: etcd, count: 5 }
     - { role: client }
+# Heartbeats dominate the cost of a run; etcd's default interval is 100ms.
+consensus: { heartbeat: 200ms, preVote: true }
 workloads:
   - name: config
     target: consensus

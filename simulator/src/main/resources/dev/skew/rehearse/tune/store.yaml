@@ -3,7 +3,7 @@ topology:
     - { role: store, count: 5, version: v2.1.0 }
     - { role: client }
 store:
-  antiEntropy: 30s
+  repair: { antiEntropy: 30s }
   byzantine: { masking: 1 }
   keyspaces:
     - { name: carts, versioning: vector-clock, replicas: 3, writeQuorum: 2, readQuorum: 2, merge: union }

@@ -27,6 +27,7 @@ class TuneCommandTest {
           - { role: etcd, count: 3, version: 3.4.23 }
       timeline:
         - { at: [60s, 70s], fault: chaos time jump --by +2s --nodes 1 }
+        - { id: blip, benign: true, at: 60s, for: 20s, fault: chaos time jump --by +1s --nodes 1 }
       """;
 
   private static final String RULES =
@@ -80,7 +81,7 @@ class TuneCommandTest {
     Answer answer = tune(RULES, "--seeds", "1..2", "--format", "junit", "--require", "recall>=95%");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out()).contains("recall&gt;=95% for clock-skew", "failures=\"1\"");
+    assertThat(answer.out()).contains("recall&gt;=95% for clock-skew", "failures=\"2\"");
   }
 
   @Test
@@ -135,7 +136,7 @@ class TuneCommandTest {
     assertRefused(tune("groups: []"), "no alerting rules");
     assertRefused(
         tune("groups: [{name: g, rules: [" + "{alert: A, expr: up > 1},".repeat(10_000) + "]}]"),
-        "10,000 alerting rules exceed the limit of 200");
+        "10,000 alerting rules exceed the limit of 5,000");
     assertRefused(tune("groups: [{name: g, rules: []}]"), "no alerting rules");
     assertRefused(tune(RULES.replace("0.2", "0.2x")), "invalid PromQL");
     assertRefused(tune(RULES, "--against", folder.resolve("old.yml").toString()), "no such file");
@@ -168,9 +169,9 @@ class TuneCommandTest {
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out())
-        .contains("not tested: no series match no_such_metric")
+        .contains("Unknown: no_such_metric matches no series")
         .contains("no value can be > NaN", "no value can be > Infinity")
-        .contains("no data (no alert fired)")
+        .contains("no data (no alert fired or was delivered)")
         .doesNotContain(": met");
   }
 

@@ -91,8 +91,16 @@ class TuneWithoutScenarioTest {
 
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out())
-        .containsSubsequence("host-down: met", "all rules are tested: not tested", reason);
+        .containsSubsequence("host-down: met", "rule coverage: not tested", reason);
     assertThat(skew.run(GATE + " --allow-untested").exitCode()).isEqualTo(ExitCode.MET);
+  }
+
+  @Test
+  void aWarningMeetsRecallButNotPageRecall() throws IOException {
+    skew.rules("r.yml", DOWN.replace("critical", "warning"));
+
+    assertThat(skew.json(GATE + ",page-recall>=1").get("required").findValuesAsText("status"))
+        .containsExactly("met", "not-met");
   }
 
   @Test

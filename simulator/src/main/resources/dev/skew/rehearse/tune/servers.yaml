@@ -12,3 +12,6 @@ workloads:
     open: { rate: 2/s, sessions: 40 }
     mix: { read: 1, write: 1 }
     requests: { timeout: 5s, retries: 1 }
+clocks:
+  default:
+    ntp: { minPoll: 64s, maxPoll: 64s }
