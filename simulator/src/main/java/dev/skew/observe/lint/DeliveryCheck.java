@@ -2,11 +2,13 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Route;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.template.AlertTemplate;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +62,22 @@ public final class DeliveryCheck {
         .map(reason -> reason + condition);
   }
 
+  /** Whether the known labels of a rule route one of its alerts to a pager. */
+  public boolean reachesPager(Rule.Alerting rule) {
+    return alerts(rule).stream()
+        .anyMatch(alert -> PagingPolicy.whyNotPaging(routing, alert).isEmpty());
+  }
+
+  /** Why no alert of a rule is routed to a pager; empty if one may be. */
+  public Optional<String> notPaging(Rule.Alerting rule) {
+    boolean isKnown =
+        coverage.labels(rule).isPresent()
+            && rule.labels().values().stream().allMatch(AlertTemplate::isConstant);
+    return isKnown && !reachesPager(rule)
+        ? PagingPolicy.whyNotPaging(routing, alerts(rule).iterator().next())
+        : Optional.empty();
+  }
+
   /** The time intervals that limit the delivery of a rule's alerts. */
   public List<String> timeLimits(Rule.Alerting rule) {
     return alerts(rule).stream()
@@ -72,7 +90,7 @@ public final class DeliveryCheck {
    * The label sets of a rule's alerts, reduced to the labels that are known and that routes read.
    */
   private Set<Labels> alerts(Rule.Alerting rule) {
-    Set<String> routed = new TreeSet<>();
+    Set<String> routed = new TreeSet<>(Set.of("severity"));
     collectUndecided(routing.root(), Labels.EMPTY, routed);
     Set<Labels> alerts = new TreeSet<>();
     for (Labels series : coverage.labels(rule).orElse(Set.of(Labels.EMPTY))) {

@@ -89,7 +89,9 @@ final class Promises {
   /** Refuses what cannot be broken, and what is broken always. */
   void requireBreakable() throws NothingToSearchException {
     boolean needsPager = request.promises().stream().anyMatch(PromiseKind::needsPager);
-    if (needsPager && request.rules().stream().noneMatch(group -> mayWake(group.rules()))) {
+    if (needsPager
+        && (request.routing().isEmpty() || request.rules().isEmpty())
+        && request.rules().stream().noneMatch(group -> mayWake(group.rules()))) {
       throw new NothingToSearchException(
           request.rulesName()
               + ": no alert has a paging severity, so every outage would be a blind spot; set"

@@ -68,7 +68,7 @@ final class SilentAlerts {
             .filter(
                 each ->
                     each.alertName().equals(alert.name())
-                        && Alarm.isFor(each.labels().get("severity")))
+                        && Alarm.isFor(each.labels().get("severity")) == Alarm.mayBeRaisedBy(alert))
             .toList();
     List<AlertDelivery> fired =
         pages.stream().filter(each -> each.episode().alertName().equals(alert.name())).toList();

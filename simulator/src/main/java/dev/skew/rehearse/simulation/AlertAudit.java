@@ -132,11 +132,23 @@ public final class AlertAudit {
     return deliveries;
   }
 
-  /** The alerts with a paging severity that say something about the system, delivered or not. */
+  /** The paging alerts that say something about the system, delivered or not. */
   public List<AlertDelivery> pages() {
-    return deliveries.stream()
-        .filter(each -> Alarm.isRaisedBy(each.episode()) && !isSpurious(each.episode()))
-        .filter(each -> rulesOf(each.episode()).anyMatch(this::mayPage))
+    List<AlertDelivery> candidates =
+        config
+            .routing()
+            .map(
+                routing ->
+                    AlertDelivery.ofPages(
+                        monitoring.alerts(routing, nowNanos),
+                        routing,
+                        monitoring.millisAt(nowNanos)))
+            .orElseGet(
+                () ->
+                    deliveries.stream().filter(each -> Alarm.isRaisedBy(each.episode())).toList());
+    return candidates.stream()
+        .filter(
+            each -> !isSpurious(each.episode()) && rulesOf(each.episode()).anyMatch(this::isSignal))
         .toList();
   }
 
@@ -146,9 +158,16 @@ public final class AlertAudit {
   }
 
   private boolean mayPage(Rule.Alerting rule) {
-    return Alarm.mayBeRaisedBy(rule)
-        && !config.ignored().contains(rule.name())
-        && readsSeries(rule.expression());
+    return isSignal(rule)
+        && (Alarm.mayBeRaisedBy(rule)
+            || config
+                .routing()
+                .filter(routing -> new DeliveryCheck(routing, coverage).reachesPager(rule))
+                .isPresent());
+  }
+
+  private boolean isSignal(Rule.Alerting rule) {
+    return !config.ignored().contains(rule.name()) && readsSeries(rule.expression());
   }
 
   private static boolean readsSeries(Expr expression) {
@@ -203,7 +222,9 @@ public final class AlertAudit {
     for (Rule.Alerting rule : pagingRules()) {
       if (coverage.of(rule).isTestable()) {
         Optional<String> reason =
-            check.during(rule, monitoring.millisAt(0), monitoring.millisAt(nowNanos));
+            check
+                .during(rule, monitoring.millisAt(0), monitoring.millisAt(nowNanos))
+                .or(() -> check.notPaging(rule));
         if (reason.isEmpty()) {
           return Optional.empty();
         }
@@ -218,7 +239,11 @@ public final class AlertAudit {
     Set<String> warnings = new LinkedHashSet<>();
     for (AlertDelivery page : pages()) {
       if (page.isBlocked()) {
-        warnings.add(page.message());
+        boolean isLost = deliveries.contains(page);
+        warnings.add(
+            isLost
+                ? page.message()
+                : page.episode().alertName() + " did not page: " + page.problem());
       } else {
         timeLimits(page).forEach(limit -> warnings.add(page.episode().alertName() + ": " + limit));
       }

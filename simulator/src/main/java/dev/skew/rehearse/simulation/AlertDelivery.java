@@ -2,6 +2,7 @@ package dev.skew.rehearse.simulation;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,6 +34,39 @@ public record AlertDelivery(
   /** Without routing, an alert is delivered when it fires. */
   static AlertDelivery immediate(AlertEpisode episode) {
     return new AlertDelivery(episode, episode.firedAtMillis(), "", false);
+  }
+
+  /** The alerts that page or whose severity asks for it, counting only notifications that page. */
+  static List<AlertDelivery> ofPages(AlertHistory history, Routing routing, long endMillis) {
+    List<Page> pages = new ArrayList<>();
+    for (Page page : history.pages()) {
+      List<Page.Alert> paging =
+          page.alerts().stream()
+              .filter(alert -> PagingPolicy.isPaging(routing, page.receiver(), alert.labels()))
+              .toList();
+      pages.add(new Page(page.atMillis(), page.receiver(), page.group(), paging));
+    }
+    List<AlertDelivery> deliveries = new ArrayList<>();
+    for (AlertDelivery each :
+        of(new AlertHistory(history.dates(), history.episodes(), pages), routing, endMillis)) {
+      Labels labels = each.episode().labels();
+      Optional<String> notPaging = PagingPolicy.whyNotPaging(routing, labels);
+      if (notPaging.isEmpty() || Alarm.isRaisedBy(each.episode())) {
+        // A chat route can deliver the alert while the pager's route is muted.
+        deliveries.add(
+            notPaging
+                .or(
+                    () ->
+                        routing.mutedAtOtherTimes(labels).stream()
+                            .findFirst()
+                            .map(limit -> "no page was sent; " + limit))
+                .filter(reason -> each.notifiedMillis().isEmpty() && !each.isBlocked())
+                .map(
+                    reason -> new AlertDelivery(each.episode(), OptionalLong.empty(), reason, true))
+                .orElse(each));
+      }
+    }
+    return deliveries;
   }
 
   /** One for each episode that fired, in the order of the history. */

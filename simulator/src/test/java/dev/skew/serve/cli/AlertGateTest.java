@@ -149,6 +149,18 @@ class AlertGateTest {
   }
 
   @Test
+  void integrationDecidesWhatPages() throws IOException {
+    String receiver = "route: { receiver: r }\nreceivers: [{ name: r, ";
+    String chat = write("chat.yml", receiver + "slack_configs: [{ api_url_file: f }] }]");
+    String pager = write("pager.yml", receiver + "pagerduty_configs: [{ routing_key_file: f }] }]");
+
+    assertFails(run(PAGED, DOWN, "--routing", chat), "a notification to r is not a page");
+    assertThat(run(FIRES, DOWN, "--routing", chat).exitCode()).isZero();
+    assertThat(run(PAGED, DOWN.replace("critical", "warning"), "--routing", pager).exitCode())
+        .isZero();
+  }
+
+  @Test
   void alertsThatAlwaysFireAreNotPages() throws IOException {
     String always = "{ alert: A, expr: absent(missing) }, { alert: B, expr: vector(1) }";
 

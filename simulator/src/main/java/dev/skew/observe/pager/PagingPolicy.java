@@ -1,0 +1,69 @@
+package dev.skew.observe.pager;
+
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides which notifications are pages. Chat and email only warn. */
+public final class PagingPolicy {
+
+  private static final Set<IntegrationType> PAGERS =
+      Set.of(
+          IntegrationType.PAGERDUTY,
+          IntegrationType.OPSGENIE,
+          IntegrationType.VICTOROPS,
+          IntegrationType.PUSHOVER,
+          IntegrationType.INCIDENTIO);
+
+  /** Integrations that may lead to a pager, so that the alert's severity decides. */
+  private static final Set<IntegrationType> RELAYS =
+      Set.of(IntegrationType.WEBHOOK, IntegrationType.SNS);
+
+  private static final Set<String> URGENT =
+      Set.of(
+          "critical",
+          "crit",
+          "page",
+          "pager",
+          "urgent",
+          "emergency",
+          "fatal",
+          "high",
+          "p0",
+          "p1",
+          "sev0",
+          "sev1");
+
+  private PagingPolicy() {}
+
+  public static boolean isUrgent(String severity) {
+    return URGENT.contains(severity.toLowerCase(Locale.ROOT));
+  }
+
+  /** Whether notifying the named receiver of an alert pages someone. */
+  public static boolean isPaging(Routing routing, String name, Labels alert) {
+    if (routing.equals(Routing.usual()) || routing.equals(Routing.pageSeverityOnly())) {
+      return !name.equals(routing.root().receiver());
+    }
+    boolean isUrgent = isUrgent(alert.get("severity"));
+    Receiver receiver = routing.receivers().get(name);
+    return receiver != null
+        && receiver.integrations().stream()
+            .map(Receiver.Integration::type)
+            .anyMatch(type -> PAGERS.contains(type) || (isUrgent && RELAYS.contains(type)));
+  }
+
+  /** Why none of an alert's receivers pages; empty if one does. */
+  public static Optional<String> whyNotPaging(Routing routing, Labels alert) {
+    List<String> receivers = routing.receiversOf(alert);
+    return receivers.stream().anyMatch(name -> isPaging(routing, name, alert))
+        ? Optional.empty()
+        : Optional.of(
+            "a notification to "
+                + String.join(" or ", receivers)
+                + " is not a page, which needs a pager integration, or an urgent severity"
+                + " and a webhook or SNS");
+  }
+}
