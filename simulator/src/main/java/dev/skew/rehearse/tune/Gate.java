@@ -1,10 +1,16 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.simulation.ReferenceSeries;
 import dev.skew.rehearse.tune.Requirement.Judged;
 import dev.skew.rehearse.tune.Requirement.Status;
+import dev.skew.rehearse.tune.Tuning.OfRule;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Checks requirements, and that they are not met vacuously.
@@ -28,7 +34,8 @@ public record Gate(
   }
 
   /** The result of each requirement, followed by any implicit check that failed. */
-  public List<Judged> judge(Tuning tuning, List<UntestedRule> untested) {
+  public List<Judged> judge(
+      Tuning tuning, List<UntestedRule> untested, Supplier<DeliveryCheck> routes) {
     if (requirements.isEmpty()) {
       return List.of();
     }
@@ -60,8 +67,11 @@ public record Gate(
               untested.size() + (untested.size() == 1 ? " rule" : " rules"),
               untested.stream().map(each -> each.rule() + ": " + each.reason()).toList()));
     }
-    List<String> dropped = dropped(tuning);
-    if (isRouted && !allowsUndelivered && !dropped.isEmpty()) {
+    List<String> dropped =
+        isRouted && !allowsUndelivered
+            ? dropped(FaultResponse.evaluated(tuning, untested), routes.get())
+            : List.of();
+    if (!dropped.isEmpty()) {
       results.add(
           new Judged(ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
     }
@@ -90,15 +100,24 @@ public record Gate(
   }
 
   /** Inhibition is intended, and so is dropping heartbeats and informational alerts. */
-  private static List<String> dropped(Tuning tuning) {
-    return tuning.rules().stream()
-        .filter(rule -> !rule.isHeartbeat() && Severity.of(rule.rule()) != Severity.INFO)
-        .flatMap(
-            rule ->
-                rule.delivery().problems().stream()
-                    .filter(each -> each.cause() != Undelivered.Cause.INHIBITED)
-                    .map(each -> rule.name() + ": " + each.message()))
-        .distinct()
-        .toList();
+  private static List<String> dropped(List<OfRule> rules, DeliveryCheck check) {
+    long start = ReferenceSeries.scenario().start().toEpochMilli();
+    Set<String> reasons = new LinkedHashSet<>();
+    for (OfRule rule : rules) {
+      if (Severity.of(rule.rule()) == Severity.INFO) {
+        continue;
+      }
+      rule.delivery().problems().stream()
+          .filter(each -> each.cause() != Undelivered.Cause.INHIBITED)
+          .forEach(each -> reasons.add(rule.name() + ": " + each.message()));
+      if (!rule.score().findsAnything()) {
+        // It never fired for a fault, so its route follows from the labels that it would have.
+        check
+            .during(rule.rule(), start, start)
+            .flatMap(now -> check.always(rule.rule(), start))
+            .ifPresent(reason -> reasons.add(rule.name() + ": " + reason));
+      }
+    }
+    return List.copyOf(reasons);
   }
 }

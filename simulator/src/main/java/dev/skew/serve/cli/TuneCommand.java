@@ -197,7 +197,8 @@ final class TuneCommand implements Callable<Integer> {
         new TuneRunner(tuner, console, services.wallNanos())
             .run(jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
     Gate gate = new Gate(requirements, routing != null, allowsUntested, allowsUndelivered);
-    TuneReport report = TuneReport.of(files.merged(), tuning, gate, plan, selection.profile());
+    TuneReport report =
+        TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes);
     format.write(report, isDetailed, console);
     if (page != null) {
       TuneExport.write(page, report.html());

@@ -2,10 +2,14 @@ package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.ProfileProposal;
+import dev.skew.rehearse.simulation.ReferenceSeries;
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.Gate;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -24,6 +28,7 @@ import java.util.Optional;
  *
  * @param findings lint findings
  * @param judged the results of the gate
+ * @param isRouted whether the user gave a routing configuration
  * @param plan empty if the user chose the scenarios
  * @param proposal a profile under which more rules can be tested
  */
@@ -32,24 +37,10 @@ public record TuneReport(
     List<Finding> findings,
     Tuning tuning,
     List<Requirement.Judged> judged,
+    boolean isRouted,
     Optional<TuningPlan> plan,
     List<UntestedRule> untested,
     Optional<ProfileProposal> proposal) {
-
-  /**
-   * A report on a given scenario with the default profile.
-   *
-   * @param isByPages whether notifications count instead of firing alerts
-   */
-  public static TuneReport of(
-      RuleFile file, Tuning tuning, List<Requirement> requirements, boolean isByPages) {
-    return of(
-        file,
-        tuning,
-        new Gate(requirements, isByPages, false, false),
-        Optional.empty(),
-        MonitoringProfile.DEFAULT);
-  }
 
   public static TuneReport of(
       RuleFile file,
@@ -57,12 +48,28 @@ public record TuneReport(
       Gate gate,
       Optional<TuningPlan> plan,
       MonitoringProfile profile) {
+    return of(file, tuning, gate, plan, profile, Routing.usual());
+  }
+
+  public static TuneReport of(
+      RuleFile file,
+      Tuning tuning,
+      Gate gate,
+      Optional<TuningPlan> plan,
+      MonitoringProfile profile,
+      Routing routing) {
     List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);
     return new TuneReport(
         file.name(),
         RuleLint.findings(file, profile.longestScrapeInterval().toMillis()),
         tuning,
-        gate.judge(tuning, untested),
+        gate.judge(
+            tuning,
+            untested,
+            () ->
+                new DeliveryCheck(
+                    routing, new SelectorCoverage(file.groups(), ReferenceSeries.of(profile)))),
+        gate.isRouted(),
         plan,
         untested,
         untested.isEmpty() ? Optional.empty() : ProfileProposal.find(file.groups(), profile));

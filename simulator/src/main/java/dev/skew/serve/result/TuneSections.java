@@ -131,6 +131,10 @@ public final class TuneSections {
         && report.matrix().stream().anyMatch(row -> row.level() == Level.MISSED)) {
       section.say("Rules that were not tested might catch more.");
     }
+    if (!report.isRouted()
+        && report.matrix().stream().anyMatch(row -> row.level() == Level.WARNS)) {
+      section.say("Paging is inferred from the severity label; use --routing for your own routes.");
+    }
     return section;
   }
 

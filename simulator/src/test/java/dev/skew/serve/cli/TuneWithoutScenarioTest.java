@@ -104,6 +104,29 @@ class TuneWithoutScenarioTest {
   }
 
   @Test
+  void aDroppedAlertFailsTheGateEvenIfItNeverFires() throws IOException {
+    skew.rules(
+        "r.yml", DOWN.replace("critical", "urgent"), "alert: Many, expr: count(up == 0) > 50");
+
+    Answer answer = skew.run(GATE + " --routing dropped.alertmanager.yml");
+
+    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(answer.out())
+        .containsSubsequence("alert delivery: not met", "Many", "no integration");
+  }
+
+  @Test
+  void aFaultThatRetriesHideFromUsersIsStillDetected() throws IOException {
+    skew.rules(
+        "r.yml",
+        "alert: Retries, expr: 'sum(rate(envoy_cluster_upstream_rq_retry[2m])) > 0', for: 8m");
+
+    JsonNode report = skew.json(GATE.replace("host-down", "service-errors"));
+
+    assertThat(report.at("/all/faults/service-errors/found").asInt()).isEqualTo(2);
+  }
+
+  @Test
   void aGateWithNothingToTestNeverPasses() throws IOException {
     skew.rules(
         "r.yml",
