@@ -2,6 +2,7 @@ package dev.skew.kernel.text;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -67,6 +68,37 @@ public final class YamlEdit {
                   + source.substring(source.stripTrailing().length());
         };
     return splice(scalar, scalar.start() + skipped, scalar.end(), replacement);
+  }
+
+  /**
+   * Empties all scalars in some values of a text, keeping line numbers. Anchored values remain,
+   * because other parts of the text may refer to them.
+   */
+  public static String blank(String text, List<YamlValue> values) {
+    TreeMap<Integer, YamlValue> scalars = new TreeMap<>();
+    values.forEach(value -> collectScalars(value, scalars));
+    StringBuilder result = new StringBuilder();
+    int copied = 0;
+    for (YamlValue scalar : scalars.values()) {
+      String source = scalar.source().stripTrailing();
+      result
+          .append(text, copied, scalar.start())
+          .append("\"\"")
+          .append(source.replaceAll("[^\n]", ""));
+      copied = scalar.start() + source.length();
+    }
+    return result.append(text, copied, text.length()).toString();
+  }
+
+  private static void collectScalars(YamlValue value, Map<Integer, YamlValue> byStart) {
+    if (value.node.getAnchor().isPresent() || isMerged(value)) {
+      return;
+    }
+    if (value.isScalar() && !value.isEmpty()) {
+      byStart.put(value.start(), value);
+    }
+    value.peekEntries().values().forEach(child -> collectScalars(child, byStart));
+    value.itemsAt().forEach(child -> collectScalars(child, byStart));
   }
 
   /** Keeps the header and the unchanged lines of a literal block. */
