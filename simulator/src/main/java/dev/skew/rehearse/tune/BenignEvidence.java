@@ -16,6 +16,12 @@ final class BenignEvidence {
   /** The factor by which a setting must exceed the largest benign value or duration. */
   private static final double MARGIN = 1.5;
 
+  /**
+   * The same for a count of events. If counters are aggregated before {@code increase}, a restart
+   * occasionally looks like a reset of the aggregate, which counts earlier events twice.
+   */
+  private static final double EVENT_COUNT_MARGIN = 2.5;
+
   /** The fraction of the way from the idle value to the threshold that counts as near. */
   private static final double NEAR_THRESHOLD = 0.2;
 
@@ -134,10 +140,12 @@ final class BenignEvidence {
     if (!next.isUnfinished || !next.event.equals(Noise.IDLE)) {
       held = next;
     }
+    // One more event can keep a count above its threshold for the whole window.
+    long millis = Math.max(held.millis, countsEvents() ? candidates.windowMillis() : 0);
     return isSilent(setting)
         && held.millis > 0
         && !held.isUnfinished
-        && setting.forMillis() >= MARGIN * held.millis + candidates.group().intervalMillis();
+        && setting.forMillis() >= MARGIN * millis + candidates.group().intervalMillis();
   }
 
   private boolean clearsPeak(int expression) {
@@ -146,7 +154,16 @@ final class BenignEvidence {
     }
     double value = peak.get().value();
     double excursion = Math.abs(value - (sign() > 0 ? Math.min(0, idleValue()) : idleValue()));
-    return sign() * (candidates.values().get(expression) - value) >= (MARGIN - 1) * excursion;
+    return sign() * (candidates.values().get(expression) - value)
+        >= ((countsEvents() ? EVENT_COUNT_MARGIN : MARGIN) - 1) * excursion;
+  }
+
+  private boolean countsEvents() {
+    return candidates
+        .threshold()
+        .map(Threshold::measured)
+        .filter(Expressions::countsEvents)
+        .isPresent();
   }
 
   private double idleValue() {

@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.backtest.Backtest;
@@ -128,7 +129,7 @@ final class HistoryEvidence {
         if (alert.isFiring()
             && rule != null
             && sent.add(List.of(page.receiver(), alert.labels(), fired))) {
-          boolean isPaging = Notifications.isPaging(routing, page.receiver(), alert.labels());
+          boolean isPaging = PagingPolicy.isPaging(routing, page.receiver(), alert.labels());
           woken.add(new Woken(page.receiver(), page.atMillis(), rule, fired, fired, isPaging));
         }
       }

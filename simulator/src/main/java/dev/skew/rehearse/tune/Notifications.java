@@ -2,10 +2,9 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.pager.IntegrationType;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.Pager;
-import dev.skew.observe.pager.Receiver;
+import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
@@ -24,18 +23,6 @@ import java.util.stream.LongStream;
 
 /** Routes the alerts of one run and traces each notification back to its rules. */
 final class Notifications {
-
-  private static final Set<IntegrationType> PAGERS =
-      Set.of(
-          IntegrationType.PAGERDUTY,
-          IntegrationType.OPSGENIE,
-          IntegrationType.VICTOROPS,
-          IntegrationType.PUSHOVER,
-          IntegrationType.INCIDENTIO);
-
-  /** Integrations that may lead to a pager, so that the alert's severity decides. */
-  private static final Set<IntegrationType> RELAYS =
-      Set.of(IntegrationType.WEBHOOK, IntegrationType.SNS);
 
   private record Firing(int rule, AlertTransition transition) {}
 
@@ -96,7 +83,7 @@ final class Notifications {
                   firing.rule,
                   firing.transition.activeAtMillis() - startMillis,
                   alert.startedAtMillis() - startMillis,
-                  isPaging(routing, page.receiver(), alert.labels())));
+                  PagingPolicy.isPaging(routing, page.receiver(), alert.labels())));
           add(warnings, firing.rule, routing.mutedAtOtherTimes(alert.labels()));
         }
       }
@@ -144,17 +131,5 @@ final class Notifications {
 
   private static <T> void add(Map<Integer, Set<T>> byRule, int rule, List<T> items) {
     byRule.computeIfAbsent(rule, key -> new LinkedHashSet<>()).addAll(items);
-  }
-
-  static boolean isPaging(Routing routing, String name, Labels alert) {
-    if (routing.equals(Routing.usual()) || routing.equals(Routing.pageSeverityOnly())) {
-      return !name.equals(routing.root().receiver());
-    }
-    boolean isUrgent = Severity.of(alert.get("severity")) == Severity.CRITICAL;
-    Receiver receiver = routing.receivers().get(name);
-    return receiver != null
-        && receiver.integrations().stream()
-            .map(Receiver.Integration::type)
-            .anyMatch(type -> PAGERS.contains(type) || (isUrgent && RELAYS.contains(type)));
   }
 }

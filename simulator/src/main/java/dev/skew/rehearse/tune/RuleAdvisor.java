@@ -140,10 +140,12 @@ final class RuleAdvisor {
                       ? "would miss faults that it detects now"
                       : "no fault here shows that it would still fire"));
     }
-    return Stream.of(true, false)
-        .flatMap(
-            margin ->
-                ranked(useful.stream().filter(each -> evidence.hasMargin(each) == margin).toList()))
+    // Without the full margin, the setting that is furthest from the noise is the safest.
+    return Stream.concat(
+            ranked(useful.stream().filter(evidence::hasMargin).toList()),
+            useful.stream()
+                .filter(each -> !evidence.hasMargin(each))
+                .sorted(Comparator.comparingInt(this::steps).reversed()))
         .map(this::advice)
         .toList();
   }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.PagingPolicy;
 import java.util.Comparator;
 import java.util.Locale;
 
@@ -14,20 +15,7 @@ enum Severity {
   static Severity of(String label) {
     return switch (label.toLowerCase(Locale.ROOT)) {
       case "none", "info", "notice", "low" -> INFO;
-      case "critical",
-          "crit",
-          "page",
-          "pager",
-          "urgent",
-          "emergency",
-          "fatal",
-          "high",
-          "p0",
-          "p1",
-          "sev0",
-          "sev1" ->
-          CRITICAL;
-      default -> WARNING;
+      default -> PagingPolicy.isUrgent(label) ? CRITICAL : WARNING;
     };
   }
 
