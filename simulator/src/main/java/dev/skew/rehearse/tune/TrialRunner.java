@@ -4,6 +4,8 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.drill.DrillWatch;
+import dev.skew.rehearse.drill.FaultClass;
+import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
@@ -14,7 +16,9 @@ import dev.skew.rehearse.simulation.VitalSigns;
 import dev.skew.rehearse.tune.Outcome.Presence;
 import dev.skew.world.fault.FaultEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +91,7 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
     private final Monitoring monitoring;
     private final DrillWatch truth;
     private final List<FaultEvent> commands = new ArrayList<>();
+    private final Map<String, Long> clearedNanos = new HashMap<>();
     private @Nullable VitalSigns signs;
 
     Watch(Trial trial, Monitoring monitoring) {
@@ -97,13 +102,16 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
 
     @Override
     public Optional<TraceListener> traceListener() {
-      if (trial.event().isEmpty()) {
-        return trial.isIdle() ? Optional.empty() : truth.traceListener();
+      if (trial.isIdle()) {
+        return Optional.empty();
       }
+      TraceListener incidents = truth.traceListener().orElseThrow();
       return Optional.of(
           (atNanos, event) -> {
             if (event instanceof FaultEvent command) {
               commands.add(command);
+              track(atNanos, command);
+              incidents.onTraceEvent(atNanos, event);
             }
           });
     }
@@ -122,14 +130,29 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
     List<Presence> presences() {
       return truth.faults().stream()
           .filter(each -> trial.fault().orElseThrow().kind() == each.what())
-          .map(
-              each ->
-                  new Presence(
-                      each.beganNanos() / SimTime.MILLISECOND,
-                      each.isResolved()
-                          ? each.resolvedNanos() / SimTime.MILLISECOND
-                          : Long.MAX_VALUE))
+          .map(this::presence)
           .toList();
+    }
+
+    private void track(long atNanos, FaultEvent event) {
+      if (event instanceof FaultEvent.Cleared) {
+        clearedNanos.put(event.entry(), atNanos);
+      } else if (event instanceof FaultEvent.Injected && !event.command().isInstantaneous()) {
+        clearedNanos.put(event.entry(), Long.MAX_VALUE);
+      }
+    }
+
+    /**
+     * A fault is present until it is cleared, even if retries hide it from users. A clock error is
+     * the exception, because NTP ends it.
+     */
+    private Presence presence(HiddenFault fault) {
+      long cleared =
+          fault.what() == FaultClass.CLOCK ? 0 : clearedNanos.getOrDefault(fault.entry(), 0L);
+      long over = Math.max(fault.resolvedNanos(), cleared);
+      return new Presence(
+          fault.beganNanos() / SimTime.MILLISECOND,
+          over == Long.MAX_VALUE ? over : over / SimTime.MILLISECOND);
     }
 
     /** Alerts on an event that causes a lasting outage are not false positives. */

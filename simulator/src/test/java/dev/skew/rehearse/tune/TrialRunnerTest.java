@@ -14,10 +14,13 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.tune.Outcome.Presence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrialRunnerTest {
 
@@ -77,6 +80,19 @@ class TrialRunnerTest {
     assertThat(outcomes.get(1).presences()).isEmpty();
     assertThat(outcomes.get(1).lastedMillis())
         .isEqualTo(240 * SimTime.SECOND / SimTime.MILLISECOND);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--duration 2m, 150000", "'', " + Long.MAX_VALUE})
+  void aFaultThatUsersDoNotNoticeIsPresentUntilItIsCleared(String duration, long overMillis) {
+    String timeline = "timeline: [{at: 30s, fault: chaos workload --factor 2 " + duration + "}]";
+    Scenario masked = Tunings.parse(SCENARIO.replaceFirst("(?s)timeline:.*", timeline));
+
+    Outcome outcome =
+        new TrialRunner(new Simulation(), List.of())
+            .run(Experiment.byClass(masked).trials(1, 1, false).get(0));
+
+    assertThat(outcome.presences()).containsExactly(new Presence(30_000, overMillis));
   }
 
   @Test
