@@ -46,9 +46,17 @@ record BacktestDelivery(List<Page> notifications, List<Blocked> undelivered) {
           .subSet(at, firing.range().toMillis() + 1)
           .isEmpty()) {
         activeUntil.values().removeIf(until -> until <= at);
-        for (Undelivered each : routing.undelivered(labels, at, activeUntil.keySet())) {
-          counts.merge(
-              List.of(labels.get(AlertTransition.ALERT_NAME), each.message()), 1, Integer::sum);
+        List<String> reasons =
+            routing.undelivered(labels, at, activeUntil.keySet()).stream()
+                .map(Undelivered::message)
+                .toList();
+        if (reasons.isEmpty()
+            && firing.end() == Firing.End.RESOLVED
+            && !firing.wasAlreadyFiring()) {
+          reasons = List.of("it resolved before a notification was due");
+        }
+        for (String reason : reasons) {
+          counts.merge(List.of(labels.get(AlertTransition.ALERT_NAME), reason), 1, Integer::sum);
         }
       }
     }

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares backtests with the ALERTS series of a Prometheus that evaluates the same rules. */
-@Tag("soak")
 class BacktestPrometheusTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ADDRESS =
@@ -79,7 +78,40 @@ class BacktestPrometheusTest {
     }
   }
 
+  /** The history is imported, so the result does not depend on the machine's timing. */
   @Test
+  void storedHistoryGivesExactIntervalsDespiteTheSampleLimit() throws Exception {
+    RealTools.require("promtool");
+    long start = Instant.parse("2024-01-01T00:00:00Z").getEpochSecond();
+    StringBuilder dump = new StringBuilder();
+    for (int queue = 0; queue < 3; queue++) {
+      for (int second = 5; second < 1800; second += 15) {
+        int depth = queue == 1 && second > 600 && second < 1200 ? 9 : 0;
+        dump.append("depth{queue=\"" + queue + "\"} " + depth + " " + (start + second) + "\n");
+      }
+    }
+    Path file = Files.writeString(folder.resolve("dump.om"), dump + "# EOF\n");
+    RealTools.promtool("tsdb", "create-blocks-from", "openmetrics", file, folder.resolve("data"));
+    start("{}", "basic_auth_users: {ann: '" + PASSWORD_HASH + "'}");
+    Files.writeString(
+        folder.resolve("rules.yml"),
+        "groups: [{name: g, rules: [{alert: Deep, expr: depth > 5, for: 2m}]}]");
+    String to = String.valueOf(start + 1800);
+
+    Terminal.Answer answer =
+        backtest("http://ann:s3cret@" + address + "/prom", "--from=" + start, "--to=" + to);
+
+    assertThat(query("depth[30m]", to).path("error").asText()).contains("too many samples");
+    assertThat(answer.exitCode()).as(answer.err()).isZero();
+    JsonNode firings = JSON.readTree(answer.out()).at("/rules/0/firings");
+    assertThat(firings).hasSize(1);
+    assertThat(firings.at("/0/labels/queue").asText()).isEqualTo("1");
+    assertThat(millis(firings.at("/0/from"))).isEqualTo(1000 * (start + 13 * 60));
+    assertThat(millis(firings.at("/0/to"))).isEqualTo(1000 * (start + 21 * 60));
+  }
+
+  @Test
+  @Tag("soak")
   void firingIntervalsEqualTheAlertsSeries() throws Exception {
     try (ScriptedServer exporter =
         new ScriptedServer(
@@ -109,6 +141,7 @@ class BacktestPrometheusTest {
   }
 
   @Test
+  @Tag("soak")
   void aPrivateCertificateNeedsItsCaFile() throws Exception {
     String certificate = folder.resolve("cert.pem").toString();
     String openssl =
@@ -230,6 +263,7 @@ class BacktestPrometheusTest {
                 "--config.file=" + Files.writeString(folder.resolve("prometheus.yml"), config),
                 "--web.config.file=" + Files.writeString(folder.resolve("web.yml"), webConfig),
                 "--storage.tsdb.path=" + folder.resolve("data"),
+                "--storage.tsdb.retention.time=100y",
                 "--web.listen-address=127.0.0.1:0",
                 "--web.route-prefix=/prom",
                 "--query.max-samples=250")
