@@ -23,6 +23,7 @@ import java.util.OptionalLong;
  * @param profile the monitoring profile that replaced that of the scenario
  * @param rules the rule files that replaced the built-in rules
  * @param routing the Alertmanager configuration, without credentials
+ * @param ignoredAlerts the alerts that did not count as pages
  */
 public record Recording(
     String version,
@@ -36,12 +37,44 @@ public record Recording(
     Model model,
     Optional<SourceText> profile,
     List<SourceText> rules,
-    Optional<SourceText> routing) {
+    Optional<SourceText> routing,
+    List<String> ignoredAlerts) {
 
   public Recording {
     commands = List.copyOf(commands);
     checkpoints = List.copyOf(checkpoints);
     rules = List.copyOf(rules);
+    ignoredAlerts = List.copyOf(ignoredAlerts);
+  }
+
+  /** A recording of a run that ignored no alerts. */
+  public Recording(
+      String version,
+      String scenarioFile,
+      String scenarioText,
+      long seed,
+      List<TimedCommand> commands,
+      OptionalLong untilNanos,
+      List<Checkpoint> checkpoints,
+      Optional<String> flaw,
+      Model model,
+      Optional<SourceText> profile,
+      List<SourceText> rules,
+      Optional<SourceText> routing) {
+    this(
+        version,
+        scenarioFile,
+        scenarioText,
+        seed,
+        commands,
+        untilNanos,
+        checkpoints,
+        flaw,
+        model,
+        profile,
+        rules,
+        routing,
+        List.of());
   }
 
   /** A recording of a run with the built-in rules and the profile of its scenario. */
@@ -67,7 +100,8 @@ public record Recording(
         model,
         Optional.empty(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** A recording of a run under the default model. */

@@ -19,6 +19,7 @@ final class RecordingFormat {
   static final String PROFILE = "profile";
   static final String RULES = "rules";
   static final String ROUTING = "routing";
+  static final String IGNORED_ALERTS = "ignored-alerts";
   static final String NAME = "name";
   static final String TEXT = "text";
   static final String AT = "at";

@@ -87,6 +87,7 @@ public final class RecordingReader {
         scenario.has(RecordingFormat.ROUTING)
             ? Optional.of(source(scenario.path(RecordingFormat.ROUTING)))
             : Optional.empty();
+    List<String> ignoredAlerts = ignoredAlerts(scenario);
     readHistory();
     return new Recording(
         header.path(RecordingFormat.VERSION).asText(),
@@ -102,7 +103,19 @@ public final class RecordingReader {
         model,
         profile,
         rules,
-        routing);
+        routing,
+        ignoredAlerts);
+  }
+
+  private List<String> ignoredAlerts(JsonNode scenario) throws UnreadableRecordingException {
+    JsonNode list = scenario.path(RecordingFormat.IGNORED_ALERTS);
+    List<String> names = new ArrayList<>();
+    list.forEach(name -> names.add(name.isTextual() ? name.asText() : ""));
+    if (names.contains("") || !(list.isArray() || list.isMissingNode())) {
+      throw new UnreadableRecordingException(
+          "line " + lineNumber + ": ignored-alerts must be a list of alert names");
+    }
+    return names;
   }
 
   private Optional<SourceText> profile(JsonNode scenario) throws UnreadableRecordingException {

@@ -56,6 +56,13 @@ public final class RecordingWriter implements RunListener {
             }
             json.writeEndArray();
           }
+          if (!recording.ignoredAlerts().isEmpty()) {
+            json.writeArrayFieldStart(RecordingFormat.IGNORED_ALERTS);
+            for (String alert : recording.ignoredAlerts()) {
+              json.writeString(alert);
+            }
+            json.writeEndArray();
+          }
         });
     recording.commands().forEach(this::command);
   }

@@ -21,12 +21,13 @@ final class InputRun {
   private final List<Checkpoint> expected;
   private final List<SourceText> rules;
   private final Optional<SourceText> routing;
+  private final List<String> ignoredAlerts;
   private final ReplayComparison comparison;
   private final AtomicBoolean replayed = new AtomicBoolean();
 
   /** A run of a scenario file, which cannot diverge. */
   InputRun(RunRequest request) {
-    this("", request, List.of(), List.of(), Optional.empty());
+    this("", request, List.of(), List.of(), Optional.empty(), List.of());
   }
 
   /** A recorded run. Messages refer to it by {@code name}. */
@@ -35,7 +36,9 @@ final class InputRun {
       RunRequest request,
       List<Checkpoint> expected,
       List<SourceText> rules,
-      Optional<SourceText> routing) {
+      Optional<SourceText> routing,
+      List<String> ignoredAlerts) {
+    this.ignoredAlerts = ignoredAlerts;
     this.routing = routing;
     this.rules = rules;
     this.name = name;
@@ -58,13 +61,19 @@ final class InputRun {
     return routing;
   }
 
+  /** The alerts that did not count as pages in the recorded run. */
+  List<String> ignoredAlerts() {
+    return ignoredAlerts;
+  }
+
   InputRun withProfile(MonitoringProfile profile) {
     return new InputRun(
         name,
         request.withScenario(request.scenario().withMonitoring(profile)),
         expected,
         rules,
-        routing);
+        routing,
+        ignoredAlerts);
   }
 
   long endNanos() {
@@ -79,7 +88,8 @@ final class InputRun {
         new RunRequest(request.scenario(), request.seed(), request.commands(), untilNanos),
         newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos),
         rules,
-        routing);
+        routing,
+        ignoredAlerts);
   }
 
   /** A run has a checkpoint at each whole second, and one at its end that other runs lack. */

@@ -78,6 +78,7 @@ record RecordingFile(Path file, Recording recording) {
         request(services.parser()),
         recording.checkpoints(),
         recording.rules(),
-        recording.routing());
+        recording.routing(),
+        recording.ignoredAlerts());
   }
 }

@@ -179,7 +179,8 @@ final class RunCommand implements Callable<Integer> {
           request,
           services.version(),
           watching.ruleFiles(),
-          watching.options().routingSource());
+          watching.options().routingSource(),
+          watching.ignored());
       long durationNanos = request.untilNanos().orElse(file.scenario().duration().toNanos());
       List<RunListener> listeners =
           files.and(new RunProgress(console, durationNanos, services.wallNanos()));

@@ -82,7 +82,8 @@ final class RunFiles implements Closeable {
       RunRequest request,
       String version,
       RuleFiles rules,
-      Optional<SourceText> routing) {
+      Optional<SourceText> routing,
+      List<String> ignoredAlerts) {
     if (recording != null) {
       recording.begin(
           new Recording(
@@ -99,7 +100,8 @@ final class RunFiles implements Closeable {
               rules.sources().stream()
                   .map(each -> SourceText.ofRules(each.name(), each.text()))
                   .toList(),
-              routing));
+              routing,
+              ignoredAlerts));
     }
   }
 

@@ -126,6 +126,10 @@ final class Watching {
         request, !hasRules() ? request.scenario().model().rules() : config.rules());
   }
 
+  List<String> ignored() {
+    return ignored;
+  }
+
   RuleFiles ruleFiles() {
     return watchedBy;
   }
