@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A part of an expression that cannot return data.
  *
- * @param expression the selector or the binary operation
+ * @param expression the selector, the function call or the binary operation
  * @param via the rules through which it is read, outermost first
  * @param mismatches the matchers that exclude every series of the metric
  * @param detail the cause in words
@@ -28,7 +28,9 @@ public record Gap(
     UNKNOWN_METRIC,
     LABEL_MISMATCH,
     /** Both operands have series, but vector matching pairs none of them. */
-    VECTOR_MATCHING;
+    VECTOR_MATCHING,
+    /** A function needs two samples, but its range holds only one scrape. */
+    SHORT_RANGE;
 
     /** The name in JSON output. */
     public String label() {
@@ -51,7 +53,11 @@ public record Gap(
   /** For example, {@code up{job="kube-etcd"} matches no series (nearest: job="etcd")}. */
   public String message() {
     String path = via.isEmpty() ? "" : ", read through " + String.join(" -> ", via) + ",";
-    return selector() + path + " matches no series (" + detail + ")";
+    return selector()
+        + path
+        + (cause == Cause.SHORT_RANGE ? " is always empty (" : " matches no series (")
+        + detail
+        + ")";
   }
 
   Gap through(String rule) {

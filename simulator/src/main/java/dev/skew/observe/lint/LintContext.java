@@ -3,6 +3,7 @@ package dev.skew.observe.lint;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 public final class LintContext {
 
   private final long scrapeMillis;
-  private final Set<String> targetLabels;
+  private final List<Labels> targets;
+  private final SelectorCoverage coverage;
   private final Map<String, List<Expr>> recorded = new LinkedHashMap<>();
   private final Set<String> filtered = new HashSet<>(); // never iterated
   private final Set<String> counters = new HashSet<>(); // never iterated
@@ -23,11 +25,12 @@ public final class LintContext {
   /**
    * Creates the context of a rule set.
    *
-   * @param targetLabels the labels that the scrape configuration adds
+   * @param series the series under the user's scrape configuration; empty if that is unknown
    */
-  public LintContext(long scrapeMillis, List<RuleGroup> groups, Set<String> targetLabels) {
+  public LintContext(long scrapeMillis, List<RuleGroup> groups, List<Labels> series) {
     this.scrapeMillis = scrapeMillis;
-    this.targetLabels = Set.copyOf(targetLabels);
+    this.targets = series.stream().filter(each -> each.metric().equals("up")).toList();
+    this.coverage = new SelectorCoverage(groups, series);
     groups.forEach(group -> group.rules().forEach(this::add));
     int before;
     do {
@@ -40,6 +43,14 @@ public final class LintContext {
             }
           });
     } while (filtered.size() > before);
+  }
+
+  /** Creates a context that knows only the names of the target labels. */
+  public LintContext(long scrapeMillis, List<RuleGroup> groups, Set<String> targetLabels) {
+    this(
+        scrapeMillis,
+        groups,
+        targetLabels.stream().map(name -> Labels.of(name, name).with(Labels.NAME, "up")).toList());
   }
 
   private void add(Rule rule) {
@@ -57,7 +68,27 @@ public final class LintContext {
   }
 
   boolean isTargetLabel(String name) {
-    return targetLabels.contains(name);
+    return targets.stream().anyMatch(each -> each.has(name));
+  }
+
+  /**
+   * The labels other than {@code instance} and {@code region} that differ for all targets of a job.
+   */
+  List<String> identifyingLabels(String job) {
+    List<Labels> ofJob = targets.stream().filter(each -> each.get("job").equals(job)).toList();
+    if (ofJob.size() < 2) {
+      return List.of();
+    }
+    return ofJob.get(0).names().stream()
+        .filter(name -> !name.equals("instance") && !name.equals("region"))
+        .filter(
+            name -> ofJob.stream().map(each -> each.get(name)).distinct().count() == ofJob.size())
+        .toList();
+  }
+
+  /** The label sets that an expression can return; empty if they are unknown. */
+  Set<Labels> possibleLabels(Expr expression) {
+    return coverage.labels(expression).orElse(Set.of());
   }
 
   boolean isRecorded(String metric) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Looks at rules, and at queries, with all checks that are about them. */
 public final class RuleLint {
@@ -24,6 +23,7 @@ public final class RuleLint {
           new WindowCheck(),
           new QuantileCheck(),
           new TargetLabelCheck(),
+          new SplitAggregationCheck(),
           new TextCheck(),
           new HoldCheck());
 
@@ -45,7 +45,7 @@ public final class RuleLint {
    * @param scrapeMillis between two samples of a series
    */
   public static List<Finding> findings(RuleFile file, long scrapeMillis) {
-    return findings(file, new LintContext(scrapeMillis, file.groups(), Set.of()));
+    return findings(file, new LintContext(scrapeMillis, file.groups(), List.of()));
   }
 
   /** The same for a file that is part of a set. */
@@ -60,6 +60,18 @@ public final class RuleLint {
     return found;
   }
 
+  /** Only the aggregations that a target label keeps from combining targets. */
+  public static List<Finding> splitAggregations(List<RuleGroup> groups, LintContext context) {
+    List<Check> checks = List.of(new SplitAggregationCheck());
+    List<Finding> found = new ArrayList<>();
+    for (RuleGroup group : groups) {
+      for (Rule rule : group.rules()) {
+        found.addAll(findings(checks, rule, group, Places.of(rule), context));
+      }
+    }
+    return found;
+  }
+
   /** Those of one rule of a group. */
   public static List<Finding> findings(Rule rule, RuleGroup group, long scrapeMillis) {
     return findings(
@@ -67,7 +79,7 @@ public final class RuleLint {
         rule,
         group,
         Places.of(rule),
-        new LintContext(scrapeMillis, List.of(group), Set.of()));
+        new LintContext(scrapeMillis, List.of(group), List.of()));
   }
 
   /**
@@ -83,7 +95,7 @@ public final class RuleLint {
         query,
         group,
         Places.of(text),
-        new LintContext(scrapeMillis, List.of(), Set.of()));
+        new LintContext(scrapeMillis, List.of(), List.of()));
   }
 
   private static List<Finding> findings(

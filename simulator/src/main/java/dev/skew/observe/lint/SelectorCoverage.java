@@ -4,6 +4,7 @@ import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.PossibleSeries.State;
+import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
@@ -49,11 +50,19 @@ public final class SelectorCoverage {
   private final Map<String, List<Rule>> writersByMetric = new TreeMap<>();
   private final Map<Expr, PossibleSeries> results = new HashMap<>(); // never iterated
   private final List<String> metrics;
+  private final Map<String, Long> scrapeMillisByJob;
   private final Deque<Expr> inProgress = new ArrayDeque<>();
   private int depth;
 
   /** Analyzes against series with these labels, each including its metric name. */
   public SelectorCoverage(List<RuleGroup> groups, Collection<Labels> series) {
+    this(groups, series, Map.of());
+  }
+
+  /** Also finds ranges that are too short for the scrape interval of their {@code job}. */
+  public SelectorCoverage(
+      List<RuleGroup> groups, Collection<Labels> series, Map<String, Long> scrapeMillisByJob) {
+    this.scrapeMillisByJob = scrapeMillisByJob;
     for (Labels each : series) {
       seriesByMetric.computeIfAbsent(each.metric(), name -> new LinkedHashSet<>()).add(each);
     }
@@ -99,7 +108,11 @@ public final class SelectorCoverage {
 
   /** The label sets that a rule's expression can return; empty if they are not known. */
   Optional<Set<Labels>> labels(Rule rule) {
-    return Optional.ofNullable(resultOf(rule.expression()).labels()).filter(all -> !all.isEmpty());
+    return labels(rule.expression());
+  }
+
+  Optional<Set<Labels>> labels(Expr expression) {
+    return Optional.ofNullable(resultOf(expression).labels()).filter(all -> !all.isEmpty());
   }
 
   /** The rules whose output an expression reads, directly or indirectly, nearest first. */
@@ -143,9 +156,28 @@ public final class SelectorCoverage {
       return FunctionCoverage.of(aggregate, operands);
     }
     if (expression instanceof Call call) {
-      return FunctionCoverage.of(call, operands);
+      return shortRange(call, operands)
+          .map(gap -> PossibleSeries.empty(List.of(gap)))
+          .orElseGet(() -> FunctionCoverage.of(call, operands));
     }
     return operands.isEmpty() ? PossibleSeries.CONSTANT : operands.get(0);
+  }
+
+  private Optional<Gap> shortRange(Call call, List<PossibleSeries> arguments) {
+    if (!Trees.isCall(call, WindowCheck.SLOPES)
+        || !(Trees.bare(call.arguments().get(0)) instanceof Expr.MatrixSelector matrix)
+        || !named(writersByMetric, matrix.vector()).isEmpty()) {
+      return Optional.empty();
+    }
+    Set<Labels> selected = Objects.requireNonNullElse(arguments.get(0).labels(), Set.of());
+    return selected.stream()
+        .map(each -> scrapeMillisByJob.getOrDefault(each.get("job"), 0L))
+        .min(Long::compare)
+        .filter(interval -> matrix.rangeMillis() <= interval)
+        .map(
+            interval ->
+                "it needs two samples, but the scrape interval is " + Durations.format(interval))
+        .map(detail -> new Gap(Gap.Cause.SHORT_RANGE, call, List.of(), List.of(), detail));
   }
 
   private PossibleSeries select(VectorSelector selector) {

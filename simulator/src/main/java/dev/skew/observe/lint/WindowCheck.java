@@ -15,7 +15,7 @@ import java.util.List;
 final class WindowCheck implements RuleLint.Check {
 
   /** They need two samples. */
-  private static final List<String> SLOPES =
+  static final List<String> SLOPES =
       List.of("rate", "irate", "increase", "delta", "idelta", "deriv", "predict_linear");
 
   /** A window that outlives one lost scrape, wherever it begins. */

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.lint.DeliveryCheck;
@@ -125,6 +126,13 @@ public final class AlertAudit {
                     .allMatch(
                         label ->
                             label.getValue().text().equals(episode.labels().get(label.getKey()))));
+  }
+
+  /** Whether an alert of this name is pending now, and now is no later than the given time. */
+  boolean isStillPending(String alert, long untilNanos) {
+    return nowNanos <= untilNanos
+        && monitoring.episodes().stream()
+            .anyMatch(each -> each.alertName().equals(alert) && each.state() == AlertState.PENDING);
   }
 
   /** Every alert that fired. */

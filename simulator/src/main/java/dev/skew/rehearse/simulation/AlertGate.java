@@ -27,9 +27,12 @@ record AlertGate(
   }
 
   private Optional<Caveat> partlyTested(String alert) {
-    List<String> unmatched =
-        rulesOf(alert).stream().flatMap(rule -> audit.unmatched(rule).stream()).toList();
-    return AlertAudit.summarize(unmatched).map(reason -> Caveat.note("partly tested: " + reason));
+    List<String> reasons = new ArrayList<>();
+    if (audit.isStillPending(alert, toNanos)) {
+      reasons.add("the alert was still pending when the run ended");
+    }
+    rulesOf(alert).forEach(rule -> reasons.addAll(audit.unmatched(rule)));
+    return AlertAudit.summarize(reasons).map(reason -> Caveat.note("partly tested: " + reason));
   }
 
   private List<Rule.Alerting> rulesOf(String alert) {

@@ -25,18 +25,21 @@ public record ProfileProposal(
 
   /** The best profile found, if it beats the current one. A built-in profile wins a tie. */
   public static Optional<ProfileProposal> find(List<RuleGroup> groups, MonitoringProfile current) {
-    return find(groups, new SelectorCoverage(groups, ReferenceSeries.of(current)));
+    return find(groups, ReferenceSeries.coverage(groups, current));
   }
 
   /** The same, given the coverage of the reference series under the current profile. */
   public static Optional<ProfileProposal> find(List<RuleGroup> groups, SelectorCoverage current) {
     List<RuleCoverage> now = AlertingConfig.of(groups).alerts().stream().map(current::of).toList();
-    boolean lacksOnlyMetrics =
+    boolean labelsMatch =
         now.stream()
             .filter(each -> !each.isTestable())
             .flatMap(each -> each.gaps().stream())
-            .allMatch(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC);
-    if (lacksOnlyMetrics) {
+            .allMatch(
+                gap ->
+                    gap.cause() == Gap.Cause.UNKNOWN_METRIC
+                        || gap.cause() == Gap.Cause.SHORT_RANGE);
+    if (labelsMatch) {
       return Optional.empty();
     }
     List<ProfileProposal> candidates = new ArrayList<>();
@@ -85,7 +88,8 @@ public record ProfileProposal(
             groups,
             ReferenceSeries.byJob(profile, SelectorCoverage.metricsReadBy(groups)).values().stream()
                 .flatMap(List::stream)
-                .toList());
+                .toList(),
+            ReferenceSeries.scrapeMillisByJob(profile));
     return AlertingConfig.of(groups).alerts().stream().map(coverage::of).toList();
   }
 

@@ -1,5 +1,8 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeTarget;
@@ -44,7 +47,30 @@ public final class ReferenceSeries {
     return byJob(profile).values().stream().flatMap(List::stream).toList();
   }
 
-  /** The same, by default job name. */
+  /** Analyzes rules against the series and scrape intervals of a profile. */
+  public static SelectorCoverage coverage(List<RuleGroup> groups, MonitoringProfile profile) {
+    return new SelectorCoverage(groups, of(profile), scrapeMillisByJob(profile));
+  }
+
+  static Map<String, Long> scrapeMillisByJob(MonitoringProfile profile) {
+    return RunCoverage.scrapeMillisByJob(SCENARIO.withMonitoring(profile));
+  }
+
+  /** The context in which to lint rules under a profile. */
+  public static LintContext lintContext(List<RuleGroup> groups, MonitoringProfile profile) {
+    return lintContext(groups, profile, profile.longestScrapeInterval().toMillis());
+  }
+
+  /**
+   * The same with another scrape interval. The default profile says nothing about a user's labels.
+   */
+  public static LintContext lintContext(
+      List<RuleGroup> groups, MonitoringProfile profile, long scrapeMillis) {
+    return new LintContext(
+        scrapeMillis, groups, profile.equals(MonitoringProfile.DEFAULT) ? List.of() : of(profile));
+  }
+
+  /** All stored series, by default job name. */
   public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
     return byJob(profile, metric -> true);
   }

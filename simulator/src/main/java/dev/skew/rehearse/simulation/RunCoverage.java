@@ -3,10 +3,15 @@ package dev.skew.rehearse.simulation;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** Selector coverage of simulated runs. */
 public final class RunCoverage {
@@ -15,7 +20,24 @@ public final class RunCoverage {
 
   /** Analyzes rules against a run. They need not be the rules that the run evaluated. */
   public static SelectorCoverage of(Monitoring monitoring, List<RuleGroup> groups) {
-    return new SelectorCoverage(groups, series(monitoring));
+    return new SelectorCoverage(
+        groups, series(monitoring), scrapeMillisByJob(monitoring.scenario()));
+  }
+
+  /** The shortest scrape interval for each value of the {@code job} label. */
+  public static Map<String, Long> scrapeMillisByJob(Scenario scenario) {
+    Map<String, Long> intervals = new TreeMap<>();
+    for (DiscoveredTarget target : DiscoveredTarget.of(scenario.topology())) {
+      target
+          .resolveIfValid(scenario.monitoring())
+          .ifPresent(
+              each ->
+                  intervals.merge(
+                      each.labels().get("job"),
+                      TimeUnit.NANOSECONDS.toMillis(each.config().intervalNanos()),
+                      Math::min));
+    }
+    return intervals;
   }
 
   /** The series stored so far, and those that its targets export only during a failure. */

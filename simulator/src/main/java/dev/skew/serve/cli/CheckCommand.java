@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -125,12 +124,6 @@ final class CheckCommand implements Callable<Integer> {
   private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile)
       throws BadInputException {
     long scrapeMillis = scrapeMillis(profile);
-    Set<String> targetLabels = new TreeSet<>();
-    if (!profile.equals(MonitoringProfile.DEFAULT)) {
-      ReferenceSeries.of(profile).stream()
-          .filter(series -> series.metric().equals("up"))
-          .forEach(series -> targetLabels.addAll(series.names()));
-    }
     List<CheckedFile> checked = new ArrayList<>();
     for (CheckInputs.Input input : inputs.all()) {
       checked.add(CheckedFile.check(input, services.parser(), model.value(), profile));
@@ -140,7 +133,7 @@ final class CheckCommand implements Callable<Integer> {
             .flatMap(each -> each.rules().stream())
             .flatMap(file -> file.groups().stream())
             .toList();
-    LintContext context = new LintContext(scrapeMillis, groups, targetLabels);
+    LintContext context = ReferenceSeries.lintContext(groups, profile, scrapeMillis);
     return checked.stream()
         .map(each -> each.withFindings(file -> RuleLint.findings(file, context)))
         .toList();

@@ -3,6 +3,7 @@ package dev.skew.serve.cli;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Model;
@@ -10,12 +11,14 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.ReferenceSeries;
 import dev.skew.serve.result.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,11 @@ final class MonitoringOptions {
   RuleFiles rules(Scenario scenario, Console console) throws BadInputException {
     RuleFiles files = readRules(rules, scenario);
     files.printNotes(console);
+    if (!rules.isEmpty() && !scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
+      RuleLint.splitAggregations(
+              files.groups(), ReferenceSeries.lintContext(files.groups(), scenario.monitoring()))
+          .forEach(finding -> console.err().println("warning: " + finding));
+    }
     return files;
   }
 
@@ -71,7 +79,8 @@ final class MonitoringOptions {
     return !rules.isEmpty()
         || routing != null
         || !input.rules().isEmpty()
-        || input.routing().isPresent();
+        || input.routing().isPresent()
+        || !input.ignoredAlerts().isEmpty();
   }
 
   /** The rules and routing of the options, else of the recording, else the built-in ones. */
@@ -91,7 +100,8 @@ final class MonitoringOptions {
     }
     Optional<Routing> routes = parseRouting(routingFile().or(input::routing));
     routes.ifPresent(each -> each.notes().forEach(note -> console.err().println("note: " + note)));
-    return new AlertingConfig(all.groups(), all.skipped(), routes);
+    return new AlertingConfig(
+        all.groups(), all.skipped(), routes, Set.copyOf(input.ignoredAlerts()));
   }
 
   /** Rejects the options where the command monitors no run of its own. */

@@ -64,8 +64,9 @@ public final class CheckedRules {
     this.all = RuleFile.merge("", files);
     this.alerts = alertsOf(all);
     this.coverage =
-        new SelectorCoverage(
-            all.groups(), alerts.isEmpty() ? List.of() : ReferenceSeries.of(profile));
+        alerts.isEmpty()
+            ? new SelectorCoverage(all.groups(), List.of())
+            : ReferenceSeries.coverage(all.groups(), profile);
     this.testable = alerts.stream().map(coverage::of).filter(RuleCoverage::isTestable).count();
     this.proposal =
         testable == alerts.size() ? Optional.empty() : ProfileProposal.find(all.groups(), coverage);

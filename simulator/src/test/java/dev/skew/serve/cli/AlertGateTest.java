@@ -191,6 +191,62 @@ class AlertGateTest {
         .isZero();
   }
 
+  @Test
+  void replayIgnoresTheAlertsThatTheRunIgnored() throws IOException {
+    String recording = directory.resolve("run.jsonl").toString();
+    String verdict = "NOT MET  longest-unpaged-outage";
+
+    assertFails(run(PAGED, DOWN, "--ignore-alert", "A", "--record", recording), verdict);
+    assertThat(type("replay", recording).out()).contains(verdict, "replay matches");
+
+    write("run.jsonl", Files.readString(Path.of(recording)).replace("[\"A\"]", "7"));
+    assertThat(type("replay", recording).err()).contains("line 2: ignored-alerts must be a list");
+  }
+
+  @Test
+  void rateOverOneScrapeIsNotTested() throws IOException {
+    String rules =
+        "{ alert: A, expr: 'rate(etcd_server_proposals_failed_total[30s]) > 0' },"
+            + "{ alert: B, expr: 'deriv(node_time_seconds[30s]) > 2' }";
+    String reason = "is always empty (it needs two samples, but the scrape interval is 30s)";
+
+    assertFails(run(SILENT, rules, "--profile=kube-prometheus"), "NOT TESTED", reason);
+    assertThat(type(arguments("check", SILENT, rules, "--profile=kube-prometheus")).out())
+        .contains("1 of 2 alerts", reason)
+        .doesNotContain("With ");
+    assertThat(type(arguments("check", SILENT, rules)).out()).contains("2 of 2 alerts");
+  }
+
+  @Test
+  void alertThatIsStillPendingIsPartlyTested() throws IOException {
+    assertThat(run(SILENT, "{ alert: A, expr: up == 1, for: 15m }").out())
+        .contains("partly tested: the alert was still pending");
+    assertThat(run(SILENT, "{ alert: A, expr: up == 0, for: 15m }").out())
+        .contains("was 0")
+        .doesNotContain("partly tested");
+  }
+
+  @Test
+  void podLabelThatSplitsAnAggregationIsReported() throws IOException {
+    String rule = "{ alert: A, expr: 'sum without (instance) (etcd_server_has_leader) < 2' }";
+    String kube = "--profile=kube-prometheus";
+    String noPod =
+        write(
+            "profile.yml", "{ extends: kube-prometheus, jobs: { etcd: { labels: { pod: '' } } } }");
+
+    assertFails(
+        type(arguments("check", FIRES, rule, kube)),
+        "split-aggregation",
+        "without (instance, pod)");
+    assertThat(run(FIRES, rule, kube).err()).contains("each target its own pod");
+    assertThat(type(arguments("check", FIRES, rule)).exitCode()).isZero();
+    assertThat(type(arguments("check", FIRES, rule, "--profile", noPod)).exitCode()).isZero();
+    assertThat(
+            type(arguments("check", FIRES, rule.replace("instance", "instance, pod"), kube))
+                .exitCode())
+        .isZero();
+  }
+
   private String routing(String groupWait) throws IOException {
     return write(
         "routing.yml",
