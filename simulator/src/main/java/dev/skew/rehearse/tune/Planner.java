@@ -10,6 +10,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.rehearse.simulation.RunCoverage;
 import dev.skew.rehearse.tune.UntestedRule.Cause;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,6 +31,7 @@ final class Planner {
   private static final int GENERIC_JOBS = 4;
 
   private final Map<String, List<Labels>> seriesByJob;
+  private final Map<String, Long> scrapeMillisByJob;
   private final Set<PlannedSystem> selected = EnumSet.noneOf(PlannedSystem.class);
   private final Map<PlannedSystem, List<RuleInputs>> evaluated = new EnumMap<>(PlannedSystem.class);
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
@@ -42,6 +44,8 @@ final class Planner {
 
   Planner(MonitoringProfile profile) {
     this.seriesByJob = ReferenceSeries.byJob(profile);
+    this.scrapeMillisByJob =
+        RunCoverage.scrapeMillisByJob(ReferenceSeries.scenario().withMonitoring(profile));
   }
 
   void add(RuleBook book) {
@@ -141,7 +145,9 @@ final class Planner {
 
   private SelectorCoverage coverage(RuleBook book, Collection<String> jobs) {
     return new SelectorCoverage(
-        book.groups(), jobs.stream().flatMap(job -> series(job).stream()).toList());
+        book.groups(),
+        jobs.stream().flatMap(job -> series(job).stream()).toList(),
+        scrapeMillisByJob);
   }
 
   private List<Labels> series(String job) {

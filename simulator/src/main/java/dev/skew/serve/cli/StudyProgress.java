@@ -39,8 +39,11 @@ final class StudyProgress {
       return Words.count(experiments, noun) + " done, running controls";
     }
     double seconds = (wallNanos.getAsLong() - beganNanos) / NANOS_PER_SECOND;
+    // The first runs include JIT warm-up and would inflate the estimate.
     String remaining =
-        done == 0 ? "" : ", " + Words.waiting(seconds * (experiments - done) / done) + " left";
+        done == 0 || done < Math.min(experiments / 8, 20)
+            ? ""
+            : ", " + Words.waiting(seconds * (experiments - done) / done) + " left";
     return String.format(Locale.ROOT, "%,d of %,d %ss%s", done, experiments, noun, remaining);
   }
 }

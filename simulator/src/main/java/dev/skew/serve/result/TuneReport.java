@@ -5,7 +5,6 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.ProfileProposal;
@@ -61,14 +60,12 @@ public record TuneReport(
     List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);
     return new TuneReport(
         file.name(),
-        RuleLint.findings(file, profile.longestScrapeInterval().toMillis()),
+        RuleLint.findings(file, ReferenceSeries.lintContext(file.groups(), profile)),
         tuning,
         gate.judge(
             tuning,
             untested,
-            () ->
-                new DeliveryCheck(
-                    routing, new SelectorCoverage(file.groups(), ReferenceSeries.of(profile)))),
+            () -> new DeliveryCheck(routing, ReferenceSeries.coverage(file.groups(), profile))),
         gate.isRouted(),
         plan,
         untested,

@@ -51,15 +51,14 @@ class TuneCommandTest {
   }
 
   @Test
-  void aRuleThatWaitsTooLongIsToldToWaitLess() throws IOException {
+  void aRuleThatIsStillPendingAtTheEndIsNotTightened() throws IOException {
     Answer answer = tune(RULES, "--seeds", "1..4", "--format", "json");
     JsonNode json = new ObjectMapper().readTree(answer.out());
 
     assertThat(json.at("/all/faults/clock-skew/found").asInt()).isZero();
     assertThat(json.at("/rules/0/silence/reason").asText())
         .matches("still pending after 3m\\d+s when the run ended \\(for: 5m\\)");
-    assertThat(json.at("/rules/0/advice/for").asText()).isNotEqualTo("5m");
-    assertThat(json.at("/rules/0/advice/after/faults/clock-skew/found").asInt()).isEqualTo(2);
+    assertThat(json.at("/rules/0/advice").isMissingNode()).isTrue();
     assertThat(json.at("/rules/1/silence/reason").asText()).contains("mysql_slave_lag_seconds");
     assertThat(json.at("/rules/1/silence/tested").asBoolean()).isFalse();
     assertThat(json.at("/rules/2/score/precision/value").asDouble()).isZero();
@@ -119,7 +118,7 @@ class TuneCommandTest {
   @Test
   void theBetterRulesAreWrittenWithTheCommentsOfTheOthers() throws IOException {
     Path better = folder.resolve("better.yml");
-    String rules = "# Ours.\n" + RULES;
+    String rules = "# Ours.\n" + RULES.replace("5m", "0s");
 
     Answer answer = tune(rules, "--seeds", "1..4", "--write", better.toString());
 
@@ -127,7 +126,7 @@ class TuneCommandTest {
     assertThat(Files.readString(better))
         .startsWith("# Ours.")
         .contains("{alert: Late, expr: abs(node_ntp_offset_seconds) > 0.2, for: ")
-        .doesNotContain("for: 5m")
+        .doesNotContain("for: 0s")
         .contains("{alert: Always, expr: up}");
   }
 

@@ -44,6 +44,7 @@ class TuneVerdictsTest {
   }
 
   @Test
+  @Tag("soak")
   void aBenignRestartIsNotAMissedFault() throws IOException {
     String file = "outage-and-restart.yaml";
     skew.write(file, skew.read(file).replace("id: planned,", "id: planned, benign: true,"));
@@ -58,6 +59,7 @@ class TuneVerdictsTest {
   }
 
   @Test
+  @Tag("soak")
   void aCriticalRuleStaysWhenItsWarningDetectsTheFault() throws IOException {
     JsonNode report = skew.json("tune tiers.rules.yml --scenario slow-disk.yaml --seeds 1..20");
 

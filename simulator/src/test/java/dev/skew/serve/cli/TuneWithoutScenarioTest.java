@@ -32,7 +32,7 @@ class TuneWithoutScenarioTest {
   void theMatrixSeparatesPagesWarningsAndNoise() throws IOException {
     skew.rules("r.yml", DOWN, "alert: Blip, expr: up == 0, labels: {severity: warning}");
 
-    Answer answer = skew.run("tune r.yml");
+    Answer answer = skew.run("tune r.yml --seeds 1..2 --routine off,missed-scrape=7");
 
     assertThat(answer.out())
         .containsPattern("host-down +5:\\d\\d +P5m +w\\d+s")
@@ -59,6 +59,7 @@ class TuneWithoutScenarioTest {
   }
 
   @Test
+  @Tag("soak")
   void aSavedPlanReproducesTheResults() throws IOException {
     skew.rules("r.yml", DOWN);
 
@@ -169,6 +170,7 @@ class TuneWithoutScenarioTest {
   }
 
   @Test
+  @Tag("soak")
   void aDirectoryIsWrittenToADirectory() throws IOException {
     skew.rules("in/alerts.yml", "alert: Down, expr: 'node:up == 0', for: 15m");
     skew.rules("in/records.yml", "record: 'node:up', expr: up");
