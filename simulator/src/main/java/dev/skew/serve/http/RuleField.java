@@ -4,15 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.skew.observe.alert.RulePack;
-import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.sandbox.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +24,6 @@ final class RuleField {
 
   /** A single word, which cannot be the text of a rule file. */
   private static final Pattern NAME = Pattern.compile("(?![-#{\\[])\\S{0,200}(?<!:)");
-
-  private static final Pattern DOCUMENT_START = Pattern.compile("(?m)^(?=---\\s)");
-  private static final Pattern SECRET = Pattern.compile("(?m)^kind: *[\"']?Secret\\b");
 
   private RuleField() {}
 
@@ -85,21 +81,11 @@ final class RuleField {
                 Stream.of(Model.values()).anyMatch(model -> file.text().equals(text(pack, model))));
   }
 
-  /** Blanks the documents of rendered Helm output that hold credentials. Line numbers stay. */
+  /** Files that cannot hold credentials stay whole, because tunings return edited copies. */
   private static String withoutSecrets(String text) {
-    List<String> documents = DOCUMENT_START.splitAsStream(text).toList();
-    return documents.size() < 2
-        ? text
-        : documents.stream()
-            .map(each -> holdsCredentials(each) ? each.replaceAll("[^\n]", "") : each)
-            .collect(Collectors.joining());
-  }
-
-  private static boolean holdsCredentials(String document) {
-    return SECRET.matcher(document).find()
-        || (document.contains("receivers")
-            && !document.contains("expr")
-            && Routing.isConfiguration(document));
+    return text.contains("Secret") || text.contains("receivers")
+        ? SourceText.ofRules("", text).text()
+        : text;
   }
 
   private static boolean isName(JsonNode value) {

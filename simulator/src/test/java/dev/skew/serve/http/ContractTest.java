@@ -127,7 +127,7 @@ class ContractTest {
                 "/api/tunings",
                 "{\"faults\": [\"etcd-member-down\"], \"baseline\": \"off,pause=1\","
                     + " \"lastSeed\": 2, \"rules\":"
-                    + " \"groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]\"}")
+                    + " \"groups: [{name: g, rules: [{alert: A, expr: etcd_server_has_leader == 0}]}]\"}")
             .get("id")
             .asText();
     waitFor("/api/searches/" + search);
