@@ -39,7 +39,11 @@ test(
     expect(await line.innerText()).toContain(`${clocks?.found ?? ""} of 2`);
     const result = page.getByRole("region", { name: "Results" });
     for (const rule of told.result?.rules ?? []) {
-      await result.getByText(rule.name, { exact: true }).first().waitFor();
+      await result
+        .getByText(rule.name, { exact: true })
+        .filter({ visible: true })
+        .first()
+        .waitFor();
     }
     await everybodyCanUse(page, open, "judged");
 
@@ -87,6 +91,7 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
     mimeType: "text/yaml",
     buffer: Buffer.from(UP_ONLY.replace("== 0", "==")),
   });
+  await page.getByRole("button", { name: "Remove my.yml" }).waitFor();
 
   await page.getByRole("button", { name: "Evaluate", exact: true }).click();
 
@@ -129,7 +134,7 @@ test(
     expect(await matrix.getByRole("row", { name: /etcd-member-down/ }).innerText()).toContain(
       "not delivered",
     );
-    await page.getByRole("heading", { name: "Delivery problems" }).waitFor();
+    await page.getByRole("heading", { name: "Undelivered alerts" }).waitFor();
     await page.getByRole("row", { name: /missed-scrape.*UsersServedBadly: 3/ }).waitFor();
     expect(await page.getByLabel("Monitoring profile").inputValue()).toBe("kube-prometheus");
     expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("hunter2");

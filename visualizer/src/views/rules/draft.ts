@@ -14,6 +14,8 @@ export interface Draft extends Monitoring {
   readonly baseline: string;
   /** Requirements, as `recall>=0.95`. */
   readonly require: string;
+  readonly allowUntested: boolean;
+  readonly allowUndelivered: boolean;
   readonly runs: number;
   readonly searchSeed: number;
 }
@@ -30,6 +32,8 @@ const BEGINNING: Omit<Draft, "rules"> = {
   scenario: "",
   baseline: "",
   require: "",
+  allowUntested: false,
+  allowUndelivered: false,
   firstSeed: 1,
   lastSeed: defaultSeeds(""),
   runs: 200,
@@ -54,6 +58,8 @@ export function draftOf(order: Schema<"TuningOrder"> | Schema<"SearchOrder">): P
     firstSeed,
     lastSeed: tuning.lastSeed ?? firstSeed + defaultSeeds(common.scenario) - 1,
     require,
+    allowUntested: tuning.allowUntested ?? false,
+    allowUndelivered: tuning.allowUndelivered ?? false,
     baseline:
       typeof baseline === "string"
         ? baseline

@@ -64,6 +64,10 @@ export function FaultMatrix(props: { report: Schema<"TuningReport"> }) {
           </tbody>
         </table>
       </Wide>
+      <p className={styles.none}>
+        Time until the alert fires (min:s): <Severity {...OUTCOMES.pages} />,{" "}
+        <Severity {...OUTCOMES.warns} />, <Severity {...OUTCOMES.undelivered} />
+      </p>
     </Panel>
   );
 }

@@ -37,8 +37,10 @@ export function Delivery(props: { report: Schema<"TuningReport"> }) {
   const lines = props.report.rules
     .map(({ name, undelivered = [] }) => ({ name, texts: undelivered }))
     .filter(({ texts }) => texts.length > 0);
+  // A warning that its critical twin inhibits is no cause for alarm.
+  const hidesFault = props.report.matrix?.some(({ outcome }) => outcome === "undelivered");
   return lines.length === 0 ? null : (
-    <Panel title="Delivery problems" level="alert" flush>
+    <Panel title="Undelivered alerts" {...(hidesFault && { level: "alert" })} flush>
       <Reasons lines={lines} />
     </Panel>
   );

@@ -1,4 +1,4 @@
-import { Button, NativeSelect, NumberInput, Select, TextInput } from "@mantine/core";
+import { Button, NativeSelect, NumberInput, Select } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { ask } from "../../api/client";
 import type { Problem } from "../../api/problem";
@@ -12,6 +12,7 @@ import { TokenForm } from "../../widgets/token-form";
 import { Trouble } from "../../widgets/trouble";
 import { defaultSeeds, type Draft } from "./draft";
 import styles from "./rules.module.css";
+import { TuningOptions } from "./tuning-options";
 
 /** A search generates its own faults, so it only needs a cluster. */
 const SEARCH_SCENARIO = "plain-cluster";
@@ -41,7 +42,11 @@ export function Intent(props: {
             ...(against.length > 0 && { against }),
             ...(scenario !== "" && { scenario }),
             ...(draft.baseline.trim() !== "" && { baseline: draft.baseline }),
-            ...(draft.require.trim() !== "" && { require: draft.require }),
+            ...(draft.require.trim() !== "" && {
+              require: draft.require,
+              allowUntested: draft.allowUntested,
+              allowUndelivered: draft.allowUndelivered,
+            }),
             firstSeed,
             lastSeed,
           },
@@ -136,30 +141,7 @@ export function Intent(props: {
               Evaluate
             </Button>
           </div>
-          <details className={styles.options}>
-            <summary>
-              Routine events and requirements
-              {draft.baseline + draft.require !== "" && " (customized)"}
-            </summary>
-            <TextInput
-              size="xs"
-              label="Routine events per week"
-              placeholder="rolling-restart=2,pause=0 or off"
-              value={draft.baseline}
-              onChange={(event) => {
-                change({ baseline: event.currentTarget.value });
-              }}
-            />
-            <TextInput
-              size="xs"
-              label="Requirements"
-              placeholder="recall>=0.95,false-pages<=1/week"
-              value={draft.require}
-              onChange={(event) => {
-                change({ require: event.currentTarget.value });
-              }}
-            />
-          </details>
+          <TuningOptions draft={draft} change={change} />
         </fieldset>
         <fieldset>
           <legend>

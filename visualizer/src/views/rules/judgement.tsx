@@ -54,8 +54,8 @@ export function Judgement(props: {
         <>
           <p className={styles.verdict}>{verdict(report)}</p>
           <Requirements report={report} />
-          <Delivery report={report} />
           <FaultMatrix report={report} />
+          <Delivery report={report} />
           <Noise report={report} />
           <Untested report={report} order={data.order} onBegun={props.onBegun} />
           <MonitoringNotes of={{ notes }} />
@@ -63,8 +63,6 @@ export function Judgement(props: {
       )}
       {report && report.runs > 0 && (
         <>
-          <FaultTable report={report} />
-          <RuleTable report={report} />
           <Better
             report={report}
             files={better}
@@ -77,6 +75,8 @@ export function Judgement(props: {
               });
             }}
           />
+          <FaultTable report={report} />
+          <RuleTable report={report} />
           <Mistakes report={report} job={data} />
         </>
       )}

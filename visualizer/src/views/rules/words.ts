@@ -51,7 +51,11 @@ export function findsAnything(score: Score): boolean {
 /** What many futures say of the rules, in a sentence. */
 export function verdict({ all, rules, matrix, untested = [] }: Schema<"TuningReport">): string {
   if (matrix) {
-    return matrixVerdict(matrix, untested.filter(({ cause }) => cause !== "partial").length);
+    const listed = untested.filter(({ cause }) => cause !== "partial").map(({ rule }) => rule);
+    const unreached = rules.filter(
+      ({ name, silence }) => silence?.tested === false && !listed.includes(name),
+    );
+    return matrixVerdict(matrix, listed.length + unreached.length);
   }
   const faults = Object.entries(all.faults);
   const missed = faults.filter(([, { found }]) => found === 0).map(([fault]) => fault);

@@ -1,0 +1,52 @@
+import { Checkbox, TextInput } from "@mantine/core";
+import type { Draft } from "./draft";
+import styles from "./rules.module.css";
+
+/** The rates of routine events, and the requirements. */
+export function TuningOptions(props: { draft: Draft; change: (change: Partial<Draft>) => void }) {
+  const { draft, change } = props;
+  return (
+    <details className={styles.options}>
+      <summary>
+        Routine events and requirements
+        {draft.baseline + draft.require !== "" && " (customized)"}
+      </summary>
+      <TextInput
+        size="xs"
+        label="Routine events per week"
+        placeholder="rolling-restart=2,pause=0 or off"
+        value={draft.baseline}
+        onChange={(event) => {
+          change({ baseline: event.currentTarget.value });
+        }}
+      />
+      <TextInput
+        size="xs"
+        label="Requirements"
+        placeholder="recall>=0.95,false-pages<=1/week"
+        value={draft.require}
+        onChange={(event) => {
+          change({ require: event.currentTarget.value });
+        }}
+      />
+      <Checkbox
+        size="xs"
+        mt={6}
+        label="Allow untested rules"
+        checked={draft.allowUntested}
+        onChange={(event) => {
+          change({ allowUntested: event.currentTarget.checked });
+        }}
+      />
+      <Checkbox
+        size="xs"
+        mt={6}
+        label="Allow undelivered alerts"
+        checked={draft.allowUndelivered}
+        onChange={(event) => {
+          change({ allowUndelivered: event.currentTarget.checked });
+        }}
+      />
+    </details>
+  );
+}
