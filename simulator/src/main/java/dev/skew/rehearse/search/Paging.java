@@ -35,6 +35,10 @@ record Paging(
     return new Paging(audit.pages(), audit.alarms(), silent, audit.routingWarnings(), failure);
   }
 
+  boolean includes(String alert) {
+    return pages.stream().anyMatch(page -> page.episode().alertName().equals(alert));
+  }
+
   /** What became of an alert that fired, for the timeline. */
   String outcome(AlertEpisode episode) {
     return pages.stream()

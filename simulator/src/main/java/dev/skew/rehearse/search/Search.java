@@ -3,10 +3,14 @@ package dev.skew.rehearse.search;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertDelivery;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +33,9 @@ public final class Search {
 
   /** Seeds on which nothing may be wrong before anything is broken. */
   private static final int QUIET_SEEDS = 3;
+
+  /** The time within which a new cluster elects its first leader. */
+  private static final Duration STARTUP = Duration.ofSeconds(5);
 
   private final SearchRequest request;
   private final Scenario scenario;
@@ -117,7 +124,13 @@ public final class Search {
     }
     List<Trial> trials = crew.all(work);
     for (Trial trial : trials) {
-      trial.paging().pages().forEach(each -> noise.add(each.episode().alertName()));
+      for (AlertDelivery page : trial.paging().pages()) {
+        String name = page.episode().alertName();
+        if (!isFromStartup(page.episode(), trial)
+            || trials.stream().allMatch(each -> each.paging().includes(name))) {
+          noise.add(name);
+        }
+      }
     }
     failure = trials.get(0).paging().failure();
     trials.get(0).paging().silent().forEach(each -> blind.put(each.name(), each));
@@ -135,6 +148,23 @@ public final class Search {
         }
       }
     }
+  }
+
+  /** Whether an alert lasted only as long as a scrape taken before the first election. */
+  private boolean isFromStartup(AlertEpisode alert, Trial trial) {
+    Duration replaced = STARTUP.plus(scenario.monitoring().longestScrapeInterval());
+    long intervalMillis =
+        request.rules().stream()
+            .filter(
+                group ->
+                    group.rules().stream().anyMatch(rule -> rule.name().equals(alert.alertName())))
+            .mapToLong(RuleGroup::intervalMillis)
+            .max()
+            .orElse(0);
+    return trial.alerts().nanosAt(alert.activeAtMillis()) <= replaced.toNanos()
+        && alert.endedAtMillis().isPresent()
+        && trial.alerts().nanosAt(alert.endedAtMillis().getAsLong())
+            <= replaced.plusMillis(intervalMillis).toNanos();
   }
 
   private void requireTested(Trial trial) throws NothingToSearchException {
