@@ -95,7 +95,7 @@ final class MonitoringOptions {
       files.add(rules(scenario, console).merged());
     }
     RuleFile all = RuleFile.merge("rules", files);
-    if (all.groups().stream().allMatch(group -> group.rules().isEmpty())) {
+    if (!rules.isEmpty() && all.groups().stream().allMatch(group -> group.rules().isEmpty())) {
       throw new BadInputException("--rules: the files contain no usable rules; see skew check");
     }
     Optional<Routing> routes = parseRouting(routingFile().or(input::routing));

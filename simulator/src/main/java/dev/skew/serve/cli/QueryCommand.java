@@ -226,6 +226,9 @@ final class QueryCommand implements Callable<Integer> {
       throw new BadInputException(
           "--openmetrics cannot be combined with --scenario or --recording");
     }
+    if (openMetrics != null && run.hasTime()) {
+      console.err().println("warning: --at is ignored with --openmetrics; use --time");
+    }
     Path file = openMetrics;
     return () -> file == null ? scraped(asked) : stored(file);
   }

@@ -28,6 +28,10 @@ final class WhichRun {
     return source.isNamed();
   }
 
+  boolean hasTime() {
+    return at != null;
+  }
+
   /** Rejects {@code --model} when the command reads another source. */
   void requireNoModel() throws BadInputException {
     source.requireNoModel();
