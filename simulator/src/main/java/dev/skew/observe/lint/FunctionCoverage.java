@@ -49,10 +49,21 @@ final class FunctionCoverage {
           input.withState(isEmpty ? State.ABSENT : input.state()).withLabels(null);
       case "scalar" -> // NaN without series
           input.withState(isEmpty ? State.ABSENT : input.state()).withLabels(Set.of(Labels.EMPTY));
-      case "histogram_quantile", "histogram_fraction" -> input.map(each -> each.with("le", ""));
+      case "histogram_quantile", "histogram_fraction" -> ofBuckets(call, input);
       case "label_replace", "label_join" -> relabel(call, input);
       default -> input;
     };
+  }
+
+  private static PossibleSeries ofBuckets(Call call, PossibleSeries input) {
+    Set<Labels> labels = input.labels();
+    if (labels != null && !labels.isEmpty() && labels.stream().noneMatch(each -> each.has("le"))) {
+      return PossibleSeries.empty(
+          List.of(
+              new Gap(
+                  Gap.Cause.NO_BUCKETS, call, List.of(), List.of(), "its input has no le label")));
+    }
+    return input.map(each -> each.with("le", ""));
   }
 
   private static PossibleSeries relabel(Call call, PossibleSeries input) {

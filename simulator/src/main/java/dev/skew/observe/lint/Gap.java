@@ -29,8 +29,12 @@ public record Gap(
     LABEL_MISMATCH,
     /** Both operands have series, but vector matching pairs none of them. */
     VECTOR_MATCHING,
-    /** A function needs two samples, but its range holds only one scrape. */
-    SHORT_RANGE;
+    /** A function needs two samples, but its range holds only one. */
+    SHORT_RANGE,
+    /** An offset reaches back before the first sample. */
+    LONG_OFFSET,
+    /** The input of a histogram function has no {@code le} label. */
+    NO_BUCKETS;
 
     /** The name in JSON output. */
     public String label() {
@@ -55,7 +59,7 @@ public record Gap(
     String path = via.isEmpty() ? "" : ", read through " + String.join(" -> ", via) + ",";
     return selector()
         + path
-        + (cause == Cause.SHORT_RANGE ? " is always empty (" : " matches no series (")
+        + (expression instanceof Expr.Call ? " is always empty (" : " matches no series (")
         + detail
         + ")";
   }

@@ -10,6 +10,7 @@ import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Series;
@@ -52,6 +53,9 @@ public final class SelectorCoverage {
   private final List<String> metrics;
   private final Map<String, Long> scrapeMillisByJob;
   private final Deque<Expr> inProgress = new ArrayDeque<>();
+  private final Map<Rule, Long> evaluationMillis = new HashMap<>(); // never iterated
+  private final long runMillis;
+  private final Mode mode;
   private int depth;
 
   /** Analyzes against series with these labels, each including its metric name. */
@@ -62,12 +66,25 @@ public final class SelectorCoverage {
   /** Also finds ranges that are too short for the scrape interval of their {@code job}. */
   public SelectorCoverage(
       List<RuleGroup> groups, Collection<Labels> series, Map<String, Long> scrapeMillisByJob) {
+    this(groups, series, scrapeMillisByJob, Mode.V2, Long.MAX_VALUE);
+  }
+
+  /** Also finds offsets longer than the run, and ranges that only Prometheus 3 leaves empty. */
+  public SelectorCoverage(
+      List<RuleGroup> groups,
+      Collection<Labels> series,
+      Map<String, Long> scrapeMillisByJob,
+      Mode mode,
+      long runMillis) {
+    this.mode = mode;
+    this.runMillis = runMillis;
     this.scrapeMillisByJob = scrapeMillisByJob;
     for (Labels each : series) {
       seriesByMetric.computeIfAbsent(each.metric(), name -> new LinkedHashSet<>()).add(each);
     }
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
+        evaluationMillis.merge(rule, group.intervalMillis(), Math::min);
         for (String metric : rule instanceof Rule.Alerting ? ALERT_METRICS : List.of(rule.name())) {
           writersByMetric.computeIfAbsent(metric, name -> new ArrayList<>()).add(rule);
         }
@@ -164,20 +181,44 @@ public final class SelectorCoverage {
   }
 
   private Optional<Gap> shortRange(Call call, List<PossibleSeries> arguments) {
-    if (!Trees.isCall(call, WindowCheck.SLOPES)
-        || !(Trees.bare(call.arguments().get(0)) instanceof Expr.MatrixSelector matrix)
-        || !named(writersByMetric, matrix.vector()).isEmpty()) {
+    if (scrapeMillisByJob.isEmpty()
+        || !Trees.isCall(call, WindowCheck.SLOPES)
+        || arguments.get(0).state() == State.EMPTY) {
       return Optional.empty();
     }
-    Set<Labels> selected = Objects.requireNonNullElse(arguments.get(0).labels(), Set.of());
-    return selected.stream()
-        .map(each -> scrapeMillisByJob.getOrDefault(each.get("job"), 0L))
-        .min(Long::compare)
-        .filter(interval -> matrix.rangeMillis() <= interval)
-        .map(
-            interval ->
-                "it needs two samples, but the scrape interval is " + Durations.format(interval))
-        .map(detail -> new Gap(Gap.Cause.SHORT_RANGE, call, List.of(), List.of(), detail));
+    // A Prometheus 2 range includes its start, where an evaluation or a subquery step can fall.
+    long edgeMillis = mode == Mode.V2 ? 1 : 0;
+    Expr range = Trees.bare(call.arguments().get(0));
+    if (range instanceof Expr.Subquery subquery) {
+      return shortRange(
+          call, subquery.rangeMillis() + edgeMillis, subquery.stepMillis(), "subquery step");
+    }
+    if (!(range instanceof Expr.MatrixSelector matrix)) {
+      return Optional.empty();
+    }
+    List<Rule> writers = named(writersByMetric, matrix.vector());
+    Stream<Long> intervals =
+        writers.isEmpty()
+            ? Stream.ofNullable(arguments.get(0).labels())
+                .flatMap(Set::stream)
+                .map(each -> scrapeMillisByJob.getOrDefault(each.get("job"), 0L))
+            : writers.stream().map(rule -> evaluationMillis.getOrDefault(rule, 0L));
+    return shortRange(
+        call,
+        matrix.rangeMillis() + (writers.isEmpty() ? 0 : edgeMillis),
+        intervals.min(Long::compare).orElse(0L),
+        writers.isEmpty() ? "scrape interval" : "evaluation interval");
+  }
+
+  private static Optional<Gap> shortRange(
+      Call call, long rangeMillis, long intervalMillis, String interval) {
+    if (rangeMillis > intervalMillis) {
+      return Optional.empty();
+    }
+    String detail =
+        "it needs two samples, but the %s is %s"
+            .formatted(interval, Durations.format(intervalMillis));
+    return Optional.of(new Gap(Gap.Cause.SHORT_RANGE, call, List.of(), List.of(), detail));
   }
 
   private PossibleSeries select(VectorSelector selector) {
@@ -195,6 +236,18 @@ public final class SelectorCoverage {
       }
     }
     result = result.union(written);
+    if (result.state() != State.EMPTY
+        && selector.shift().at() == null
+        && selector.shift().offsetMillis() > runMillis) {
+      return PossibleSeries.empty(
+          List.of(
+              new Gap(
+                  Gap.Cause.LONG_OFFSET,
+                  selector,
+                  List.of(),
+                  List.of(),
+                  "the offset is longer than the run")));
+    }
     if (result.state() != State.EMPTY || !result.gaps().isEmpty()) {
       return result;
     }

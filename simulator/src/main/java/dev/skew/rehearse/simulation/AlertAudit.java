@@ -41,7 +41,7 @@ public final class AlertAudit {
     this.config = config.evaluatedBy(monitoring);
     this.errors = errors;
     this.nowNanos = nowNanos;
-    this.coverage = RunCoverage.of(monitoring, monitoring.ruleGroups());
+    this.coverage = RunCoverage.of(monitoring, monitoring.ruleGroups(), nowNanos);
     errors.poll();
     for (RuleStatus status : monitoring.rules()) {
       if (status.evaluatedAtMillis().isEmpty()) {

@@ -84,12 +84,12 @@ public record ProfileProposal(
 
   private static List<RuleCoverage> coverage(List<RuleGroup> groups, MonitoringProfile profile) {
     SelectorCoverage coverage =
-        new SelectorCoverage(
+        ReferenceSeries.coverage(
             groups,
+            profile,
             ReferenceSeries.byJob(profile, SelectorCoverage.metricsReadBy(groups)).values().stream()
                 .flatMap(List::stream)
-                .toList(),
-            ReferenceSeries.scrapeMillisByJob(profile));
+                .toList());
     return AlertingConfig.of(groups).alerts().stream().map(coverage::of).toList();
   }
 

@@ -49,11 +49,17 @@ public final class ReferenceSeries {
 
   /** Analyzes rules against the series and scrape intervals of a profile. */
   public static SelectorCoverage coverage(List<RuleGroup> groups, MonitoringProfile profile) {
-    return new SelectorCoverage(groups, of(profile), scrapeMillisByJob(profile));
+    return coverage(groups, profile, of(profile));
   }
 
-  static Map<String, Long> scrapeMillisByJob(MonitoringProfile profile) {
-    return RunCoverage.scrapeMillisByJob(SCENARIO.withMonitoring(profile));
+  static SelectorCoverage coverage(
+      List<RuleGroup> groups, MonitoringProfile profile, List<Labels> series) {
+    return new SelectorCoverage(
+        groups,
+        series,
+        RunCoverage.scrapeMillisByJob(SCENARIO.withMonitoring(profile)),
+        profile.mode(),
+        Long.MAX_VALUE);
   }
 
   /** The context in which to lint rules under a profile. */

@@ -19,9 +19,13 @@ public final class RunCoverage {
   private RunCoverage() {}
 
   /** Analyzes rules against a run. They need not be the rules that the run evaluated. */
-  public static SelectorCoverage of(Monitoring monitoring, List<RuleGroup> groups) {
+  public static SelectorCoverage of(Monitoring monitoring, List<RuleGroup> groups, long nowNanos) {
     return new SelectorCoverage(
-        groups, series(monitoring), scrapeMillisByJob(monitoring.scenario()));
+        groups,
+        series(monitoring),
+        scrapeMillisByJob(monitoring.scenario()),
+        monitoring.profile().mode(),
+        TimeUnit.NANOSECONDS.toMillis(nowNanos));
   }
 
   /** The shortest scrape interval for each value of the {@code job} label. */

@@ -247,6 +247,57 @@ class AlertGateTest {
         .isZero();
   }
 
+  @Test
+  void expressionsThatAreAlwaysEmptyAreNotTested() throws IOException {
+    String rules =
+        """
+        { record: 'job:up', expr: up },
+        { alert: A, expr: 'delta(job:up[15s]) < 0' },
+        { alert: B, expr: 'delta(up[1m:1m]) < 0' },
+        { alert: C, expr: 'up < up offset 1h' },
+        { alert: D, expr: 'histogram_quantile(0.9, sum(etcd_disk_wal_fsync_duration_seconds_bucket)) > 0' },
+        { alert: E, expr: 'delta(job:up[30s] offset 1m) < delta(up[2m:])' }
+        """;
+
+    Answer answer = run(SILENT, rules, "--alerts");
+
+    assertFails(answer, "NOT TESTED", "the evaluation interval is 15s");
+    assertThat(answer.err())
+        .contains("subquery step is 1m", "offset is longer than the run", "no le label")
+        .doesNotContain("E was not tested");
+    assertFails(
+        run(SILENT, rules, "--profile", write("profile.yml", "promql_mode: 2")),
+        "NOT MET",
+        "was 1");
+  }
+
+  @Test
+  void queryOfAFileWarnsThatItIgnoresVirtualTime() throws IOException {
+    String dump = write("dump.om", "up 1 1700000000\n# EOF\n");
+
+    assertThat(type("query", "up", "--openmetrics", dump, "--at=2m").err()).contains("use --time");
+  }
+
+  @Test
+  void recordingOfARunWithoutRulesCanBeReplayed() throws IOException {
+    String recording = directory.resolve("run.jsonl").toString();
+    run(SILENT, "", "--until=5s", "--record", recording);
+
+    assertThat(type("replay", recording).out()).contains("replay matches");
+  }
+
+  @Test
+  void searchCountsAnAlertThatFiredOnlyBeforeTheFirstElection() throws IOException {
+    String rule = "{ alert: A, expr: etcd_server_has_leader == 0 }";
+    String kube = "--profile=kube-prometheus";
+    assertThat(run("{ alert: A, end: 19s }", rule, kube, "--seeds=1..3", "--format=json").out())
+        .contains("\"met\":true");
+
+    assertThat(type(arguments("search", PAGED, rule, kube, "--runs=1", "--grace=3m")).out())
+        .contains("1 run of outage")
+        .doesNotContain("fire with no fault");
+  }
+
   private String routing(String groupWait) throws IOException {
     return write(
         "routing.yml",
