@@ -74,6 +74,12 @@ public record Outcome(
       return atMillis >= beganMillis && (isOpen() || atMillis <= overMillis + SEEN_MILLIS);
     }
 
+    /** A condition that starts only after a long fault has ended reports the recovery. */
+    boolean isDetectedBy(Alarm alarm) {
+      return isSeenAt(alarm.fromMillis())
+          && (alarm.activeMillis() < overMillis || overMillis - beganMillis <= SEEN_MILLIS);
+    }
+
     /** The last instant of a run at which it was to be seen. */
     long seenUntil(long endMillis) {
       return isOpen() ? endMillis : Math.min(endMillis, overMillis + SEEN_MILLIS);

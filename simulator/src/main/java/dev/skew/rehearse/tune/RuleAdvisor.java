@@ -140,14 +140,24 @@ final class RuleAdvisor {
                       ? "would miss faults that it detects now"
                       : "no fault here shows that it would still fire"));
     }
-    // Without the full margin, the setting that is furthest from the noise is the safest.
     return Stream.concat(
             ranked(useful.stream().filter(evidence::hasMargin).toList()),
-            useful.stream()
-                .filter(each -> !evidence.hasMargin(each))
-                .sorted(Comparator.comparingInt(this::steps).reversed()))
+            useful.stream().filter(each -> !evidence.hasMargin(each)).sorted(fallbackOrder()))
         .map(this::advice)
         .toList();
+  }
+
+  /**
+   * Orders settings that lack the full margin: most detections first, then those that keep {@code
+   * for} or else the threshold, then the one furthest from the noise.
+   */
+  private Comparator<Setting> fallbackOrder() {
+    return Comparator.<Setting>comparingInt(
+            each ->
+                -tried(each).score().found().values().stream().mapToInt(Score.Found::times).sum())
+        .thenComparing(each -> each.forMillis() != runs.rule().forMillis())
+        .thenComparing(each -> each.expression() != candidates.own())
+        .thenComparingInt(each -> -steps(each));
   }
 
   /** An average over a partly filled window gives an event too much weight; a count does not. */

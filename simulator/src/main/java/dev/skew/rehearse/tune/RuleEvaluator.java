@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -53,11 +54,17 @@ record RuleEvaluator(RuleBook book, List<Candidates> candidates, List<Optional<S
    * @param eventMillis when the routine event starts, or else the start
    */
   record Input(
-      RuleSetup setup, List<Labels> series, long startMillis, long eventMillis, long endMillis) {}
+      RuleSetup setup,
+      List<Labels> series,
+      Map<String, Long> scrapeMillisByJob,
+      long startMillis,
+      long eventMillis,
+      long endMillis) {}
 
   /** Rules that the series cannot exercise are not evaluated. */
   Heard evaluate(Input input) {
-    SelectorCoverage analysis = new SelectorCoverage(book.groups(), input.series);
+    SelectorCoverage analysis =
+        new SelectorCoverage(book.groups(), input.series, input.scrapeMillisByJob);
     List<RuleCoverage> coverage = book.alerts().stream().map(analysis::of).toList();
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < coverage.size(); i++) {

@@ -148,7 +148,7 @@ public record Score(
   static List<Presence> missed(Outcome outcome, @Nullable Outcome twin, List<Voice> voices) {
     List<Alarm> caused = caused(outcome, twin, voices);
     return outcome.presences().stream()
-        .filter(fault -> caused.stream().noneMatch(each -> fault.isSeenAt(each.fromMillis())))
+        .filter(fault -> caused.stream().noneMatch(fault::isDetectedBy))
         .toList();
   }
 
@@ -173,7 +173,7 @@ public record Score(
     private int alarms;
 
     void add(Presence fault, List<Alarm> all, long endMillis) {
-      List<Alarm> about = all.stream().filter(each -> fault.isSeenAt(each.fromMillis())).toList();
+      List<Alarm> about = all.stream().filter(fault::isDetectedBy).toList();
       double lasted = (fault.seenUntil(endMillis) - fault.beganMillis()) / 1000.0;
       double delay =
           about.isEmpty()

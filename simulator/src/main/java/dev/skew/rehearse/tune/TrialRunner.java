@@ -63,6 +63,7 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
     long event = start + trial.event().map(Trial.Event::fromMillis).orElse(0L);
     long lasted = nanos / SimTime.MILLISECOND;
     List<Labels> series = RunCoverage.series(monitoring);
+    Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
     return new Outcome(
         Optional.of(trial),
         lasted,
@@ -73,7 +74,7 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
                 book ->
                     book.evaluate(
                         new RuleEvaluator.Input(
-                            monitoring.hindsight(), series, start, event, start + lasted)))
+                            monitoring.hindsight(), series, scrapes, start, event, start + lasted)))
             .toList(),
         trial
             .event()

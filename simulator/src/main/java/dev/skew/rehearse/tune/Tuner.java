@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,15 +163,17 @@ public final class Tuner {
 
   /** Judges by the series of the first two scrapes of each scenario. */
   private long testableAlerts(SimulationRunner simulation) {
+    Map<String, Long> scrapes = new HashMap<>();
     List<Labels> series = new ArrayList<>();
     for (Experiment each : setup.experiments) {
       Duration scrape = each.scenario().monitoring().longestScrapeInterval();
       Trial probe = each.idle(setup.seeds.first(), false).lasting(scrape.multipliedBy(2));
       Monitoring monitoring = probe.monitoring();
       simulation.run(probe.request(), monitoring);
+      scrapes.putAll(RunCoverage.scrapeMillisByJob(each.scenario()));
       series.addAll(RunCoverage.series(monitoring));
     }
-    SelectorCoverage coverage = new SelectorCoverage(setup.book.groups(), series);
+    SelectorCoverage coverage = new SelectorCoverage(setup.book.groups(), series, scrapes);
     return setup.book.alerts().stream()
         .filter(rule -> setup.untested.apply(rule).isEmpty() && coverage.of(rule).isTestable())
         .count();

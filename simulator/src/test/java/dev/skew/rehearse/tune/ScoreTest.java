@@ -56,6 +56,20 @@ class ScoreTest {
     assertThat(score.inVain()).isEqualTo(2);
   }
 
+  @Test
+  void anAlertOnTheRecoveryFromALongFaultIsNeitherADetectionNorNoise() {
+    Score score =
+        score(
+            outcome(
+                1,
+                Optional.of(NamedFault.of(FaultClass.CRASH)),
+                List.of(new Presence(10_000, 200_000)),
+                alarm(210_000, FOR_EVER)));
+
+    assertThat(score.findsAnything()).isFalse();
+    assertThat(score.inVain()).isZero();
+  }
+
   private static Score score(Outcome... outcomes) {
     return Score.of(
         List.of(outcomes), List.of(each -> each.heard().get(0).rules().get(0).alarms()));
