@@ -45,14 +45,6 @@ public final class LintContext {
     } while (filtered.size() > before);
   }
 
-  /** Creates a context that knows only the names of the target labels. */
-  public LintContext(long scrapeMillis, List<RuleGroup> groups, Set<String> targetLabels) {
-    this(
-        scrapeMillis,
-        groups,
-        targetLabels.stream().map(name -> Labels.of(name, name).with(Labels.NAME, "up")).toList());
-  }
-
   private void add(Rule rule) {
     if (rule instanceof Rule.Recording) {
       recorded.computeIfAbsent(rule.name(), name -> new ArrayList<>()).add(rule.expression());

@@ -112,7 +112,8 @@ final class HistoryEndpoints {
                       plan.monitoring().rules().stream()
                           .map(each -> new SourceText(each.file(), each.text()))
                           .toList(),
-                      source("routing", plan.monitoring().routing())));
+                      source("routing", plan.monitoring().routing()),
+                      plan.monitoring().ignoredAlerts()));
               runner.run(request, writer);
               writer.end();
               return text.toString();
@@ -162,7 +163,7 @@ final class HistoryEndpoints {
             recording.scenarioFile().replaceFirst("\\.ya?ml$", ""),
             recording.scenarioText(),
             recording.seed(),
-            setup.files(),
+            setup.files().withIgnoredAlerts(recording.ignoredAlerts()),
             Plan.Omission.NONE,
             false,
             DrillLog.ALL_HINTS,

@@ -87,7 +87,8 @@ record MonitoringRequest(
         files,
         routingWithoutCredentials(),
         readProfile().flatMap(MonitoringProfile::source).map(SourceText::text).orElse(""),
-        null);
+        null,
+        List.of());
   }
 
   /** Empty if no routing was given. */

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleRedaction;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.sandbox.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ final class RuleField {
       return List.of(
           isName(value)
               ? builtIn(field, value.asText(), model)
-              : new Plan.RuleText(field, withoutSecrets(value.asText())));
+              : new Plan.RuleText(field, RuleRedaction.apply(value.asText())));
     }
     if (!value.isArray() || value.isEmpty() || value.size() > MAX_FILES) {
       throw invalid(
@@ -64,7 +64,7 @@ final class RuleField {
       return null;
     }
     if (value.isTextual() && !isName(value)) {
-      return JsonNodeFactory.instance.textNode(withoutSecrets(value.asText()));
+      return JsonNodeFactory.instance.textNode(RuleRedaction.apply(value.asText()));
     }
     ArrayNode list = JsonNodeFactory.instance.arrayNode();
     files(field, value, model)
@@ -79,13 +79,6 @@ final class RuleField {
         .anyMatch(
             pack ->
                 Stream.of(Model.values()).anyMatch(model -> file.text().equals(text(pack, model))));
-  }
-
-  /** Files that cannot hold credentials stay whole, because tunings return edited copies. */
-  private static String withoutSecrets(String text) {
-    return text.contains("Secret") || text.contains("receivers")
-        ? SourceText.ofRules("", text).text()
-        : text;
   }
 
   private static boolean isName(JsonNode value) {
@@ -103,10 +96,13 @@ final class RuleField {
     if (!FILE_NAME.matcher(name).matches()) {
       throw invalid(place + ".name must have 1 to 500 printable characters");
     }
-    return new Plan.RuleText(name, withoutSecrets(item.get("text").asText()));
+    return new Plan.RuleText(name, RuleRedaction.apply(item.get("text").asText()));
   }
 
   private static Plan.RuleText builtIn(String place, String name, Model model) {
+    if (name.isEmpty()) {
+      throw invalid(place + " is empty; send the contents of a rule file or a built-in name");
+    }
     List<String> names = new ArrayList<>();
     for (RulePack pack : RulePack.values()) {
       if (pack.fileName().equals(name) || pack.fileName().equals(name + ".yml")) {

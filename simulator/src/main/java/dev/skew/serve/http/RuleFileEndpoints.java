@@ -4,11 +4,9 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.lint.Finding;
-import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
@@ -18,8 +16,6 @@ import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -65,24 +61,16 @@ final class RuleFileEndpoints {
     CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile);
     return Bodies.json(
         json -> {
-          findings(json, RuleLint.findings(setup.rules(), lintContext(setup.rules(), profile)));
+          findings(
+              json,
+              RuleLint.findings(
+                  setup.rules(), ReferenceSeries.lintContext(setup.rules().groups(), profile)));
           json.writeObjectField("notes", setup.notes().notes());
           checked.writeCoverage(json, setup.rules());
           if (setup.routing().isPresent()) {
             checked.writeDelivery(json, setup.routing().get(), System.currentTimeMillis());
           }
         });
-  }
-
-  private static LintContext lintContext(RuleFile rules, MonitoringProfile profile) {
-    Set<String> targetLabels = new TreeSet<>();
-    if (!profile.equals(MonitoringProfile.DEFAULT)) {
-      ReferenceSeries.of(profile).stream()
-          .filter(series -> series.metric().equals("up"))
-          .forEach(series -> targetLabels.addAll(series.names()));
-    }
-    return new LintContext(
-        profile.longestScrapeInterval().toMillis(), rules.groups(), targetLabels);
   }
 
   private static void findings(JsonGenerator json, List<Finding> findings) throws IOException {

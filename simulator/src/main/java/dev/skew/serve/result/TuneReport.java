@@ -46,15 +46,6 @@ public record TuneReport(
       Tuning tuning,
       Gate gate,
       Optional<TuningPlan> plan,
-      MonitoringProfile profile) {
-    return of(file, tuning, gate, plan, profile, Routing.usual());
-  }
-
-  public static TuneReport of(
-      RuleFile file,
-      Tuning tuning,
-      Gate gate,
-      Optional<TuningPlan> plan,
       MonitoringProfile profile,
       Routing routing) {
     List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);

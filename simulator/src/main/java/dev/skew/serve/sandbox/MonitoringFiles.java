@@ -19,28 +19,36 @@ import org.jspecify.annotations.Nullable;
  * @param routing an Alertmanager configuration without credentials; empty for the default
  * @param profile empty for the profile of the scenario
  * @param missedScrape set only to reproduce a routine event
+ * @param ignoredAlerts alerts that do not count as pages, from an uploaded recording
  */
 public record MonitoringFiles(
     List<Plan.RuleText> rules,
     String routing,
     String profile,
-    @Nullable MissedScrape missedScrape) {
+    @Nullable MissedScrape missedScrape,
+    List<String> ignoredAlerts) {
 
-  public static final MonitoringFiles NONE = new MonitoringFiles(List.of(), "", "", null);
+  public static final MonitoringFiles NONE =
+      new MonitoringFiles(List.of(), "", "", null, List.of());
 
   /** The name of a rule file that was sent without one. */
   public static final String UNNAMED = "rules";
 
   public MonitoringFiles {
     rules = List.copyOf(rules);
+    ignoredAlerts = List.copyOf(ignoredAlerts);
   }
 
   public MonitoringFiles withRules(List<Plan.RuleText> other) {
-    return new MonitoringFiles(other, routing, profile, missedScrape);
+    return new MonitoringFiles(other, routing, profile, missedScrape, ignoredAlerts);
   }
 
   public MonitoringFiles withMissedScrape(@Nullable MissedScrape other) {
-    return new MonitoringFiles(rules, routing, profile, other);
+    return new MonitoringFiles(rules, routing, profile, other, ignoredAlerts);
+  }
+
+  public MonitoringFiles withIgnoredAlerts(List<String> other) {
+    return new MonitoringFiles(rules, routing, profile, missedScrape, other);
   }
 
   /** The scenario under this profile. */

@@ -9,6 +9,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Parsed {@link MonitoringFiles}.
@@ -31,7 +32,8 @@ public record MonitoringSetup(
   }
 
   public AlertingConfig alerting() {
-    return new AlertingConfig(rules.groups(), rules.skipped(), routing);
+    return new AlertingConfig(
+        rules.groups(), rules.skipped(), routing, Set.copyOf(files.ignoredAlerts()));
   }
 
   /** A new monitoring system for a run. */

@@ -48,7 +48,12 @@ public final class TuningRun {
     Tuning tuning = tuner.tuning();
     TuneReport report =
         TuneReport.of(
-            order.monitoring().rules(), tuning, order.gate(), order.plan(), order.profile());
+            order.monitoring().rules(),
+            tuning,
+            order.gate(),
+            order.plan(),
+            order.profile(),
+            order.monitoring().routing().orElseGet(order.model()::routing));
     return Optional.of(
         new Outcome(
             JobJson.object(report::writeTo), better(tuning), Reproduction.of(order, tuning)));
