@@ -6,7 +6,7 @@ description: >
   clocks jump five minutes ahead, and one store node answers 10% of peer reads with corrupted or
   stale values. The majority must stay available, and the minority must not accept writes. Version
   beacons spread the release, a majority of store nodes quarantines the Byzantine node once they can
-  communicate, and NTP steps the clocks back after five minutes. The cluster must recover within
+  communicate, and NTP steps the clocks back within five minutes. The cluster must recover within
   five minutes after the network heals.
 start: 2026-11-01T09:00:00Z
 duration: 8m

@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class Nearest {
 
   /** As many as the keys of the largest section of a scenario. */
-  private static final int FEW = 20;
+  private static final int FEW = 24;
 
   private Nearest() {}
 

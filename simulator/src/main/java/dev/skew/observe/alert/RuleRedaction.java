@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 public final class RuleRedaction {
   private static final Pattern DOCUMENT_START = Pattern.compile("(?m)^(?=---\\s)");
 
+  private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
   private RuleRedaction() {}
 
   /** Returns a text with the same rules on the same lines, for storing or sending. */
@@ -30,7 +32,7 @@ public final class RuleRedaction {
     if (problems.count() > 0) {
       return document; // The reader rejects it and reports the position.
     }
-    if (!hasRules && !isWholeFile) {
+    if (!hasRules && !isWholeFile && !roots.isEmpty()) {
       return document.replaceAll("[^\n]", "");
     }
     List<YamlValue> unrelated = new ArrayList<>();
@@ -45,7 +47,8 @@ public final class RuleRedaction {
     } else if (!kind.isEmpty()) {
       boolean hasRules = !RuleDocument.in(resource).isEmpty();
       // kubectl keeps a copy of the whole resource in an annotation.
-      Optional.ofNullable(resource.at("metadata", "annotations")).ifPresent(unrelated::add);
+      Optional.ofNullable(resource.at("metadata", "annotations", LAST_APPLIED))
+          .ifPresent(unrelated::add);
       resource
           .peekEntries()
           .forEach(

@@ -17,7 +17,8 @@ class RuleRedactionTest {
         "route: {receiver: expr}\nreceivers: [{name: hunter2}]\n---\n%s",
         "kind: List\nitems:\n- {kind: Secret, data: {a: hunter2}}\n- {kind: VMRule, spec: %s}",
         "kind: ConfigMap\ndata:\n  am.yml: |\n    key: hunter2\n\n  rules.yml: |\n    %s",
-        "kind: PrometheusRule\nmetadata: {annotations: {copy: hunter2}}\nspec: %s"
+        "kind: PrometheusRule\nmetadata: {annotations: "
+            + "{kubectl.kubernetes.io/last-applied-configuration: hunter2}}\nspec: %s"
       })
   void removesCredentialsAndKeepsRulesAndLines(String layout) throws BadFileException {
     String text = layout.formatted(RULES);
@@ -30,7 +31,15 @@ class RuleRedactionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RULES, "groups: [", "grops: 1", ""})
+  @ValueSource(
+      strings = {
+        RULES,
+        "# License\n---\n" + RULES,
+        "kind: VMRule\nmetadata: {annotations: {owner: sre}}\nspec: " + RULES,
+        "groups: [",
+        "grops: 1",
+        ""
+      })
   void leavesPlainAndInvalidFilesUnchanged(String text) {
     assertThat(RuleRedaction.apply(text)).isEqualTo(text);
   }

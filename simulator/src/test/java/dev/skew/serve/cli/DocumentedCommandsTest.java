@@ -77,7 +77,9 @@ class DocumentedCommandsTest {
   private static void check(String command, ExpectedResult expected) throws IOException {
     Answer answer = new Terminal(new Simulation()).type(arguments(command));
 
-    assertThat(answer.err()).as(command).isEmpty();
+    assertThat(answer.err().replaceAll("(?m)^\\d+ of \\d+ runs.*\n", ""))
+        .as("errors other than progress of %s", command)
+        .isEmpty();
     assertThat(answer.exitCode())
         .as("%s%n%s", command, answer.out())
         .isEqualTo(expected.exitCode());

@@ -122,7 +122,8 @@ class ModelOptionTest {
 
   @Test
   void printedCommandsKeepTheFlag() throws IOException {
-    assertThat(skew("tune @r.yml --scenario @s.yaml --seeds 1..2 --write @b.yml --model 1").out())
+    Files.copy(Path.of("src/test/resources/tuning-cases/outage.yaml"), folder.resolve("o.yaml"));
+    assertThat(skew("tune @r.yml --scenario @o.yaml --seeds 1..2 --write @b.yml --model 1").out())
         .contains("--model 1 --seeds 3..4");
 
     Files.writeString(

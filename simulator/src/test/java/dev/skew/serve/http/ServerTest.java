@@ -182,7 +182,8 @@ class ServerTest {
     JsonNode result = server.get(search).get("result");
     assertThat(result.get("runs").asInt()).isBetween(1, 9_999);
     assertThat(result.at("/findings/0/silent/0/reason").asText())
-        .startsWith("no series match http_client_requests_duration_seconds_bucket");
+        .startsWith("http_client_requests_duration_seconds_bucket")
+        .contains("matches no series");
   }
 
   @Test
