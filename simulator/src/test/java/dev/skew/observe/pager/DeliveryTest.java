@@ -163,7 +163,7 @@ class DeliveryTest {
   }
 
   private static String resource(String name) throws IOException {
-    return Files.readString(Path.of("src/test/resources/routing", name));
+    return Files.readString(Path.of("src/test/resources/alert-cases", name));
   }
 
   private static Routing read(String text) throws BadFileException {

@@ -31,7 +31,7 @@ final class Tunings {
   private Tunings() {}
 
   static String text(String file) {
-    try (InputStream in = Tunings.class.getResourceAsStream("/tuning-cases/" + file)) {
+    try (InputStream in = Tunings.class.getResourceAsStream("/alert-cases/" + file)) {
       return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

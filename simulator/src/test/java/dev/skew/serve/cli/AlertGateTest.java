@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AlertGateTest {
 
-  private static final String CASES = "src/test/resources/alert-gates/";
+  private static final String CASES = "src/test/resources/alert-cases/";
   private static final String DROPPED = CASES + "dropped.alertmanager.yml";
   private static final String OTHER_JOB = CASES + "other-job.rules.yml";
   private static final String NO_MATCH = "matches no series";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CheckRulesTest {
 
-  private static final String CASES = "src/test/resources/alert-gates/";
+  private static final String CASES = "src/test/resources/alert-cases/";
 
   @TempDir private Path directory = Path.of("");
 

@@ -122,7 +122,7 @@ class ModelOptionTest {
 
   @Test
   void printedCommandsKeepTheFlag() throws IOException {
-    Files.copy(Path.of("src/test/resources/tuning-cases/outage.yaml"), folder.resolve("o.yaml"));
+    Files.copy(Path.of("src/test/resources/alert-cases/outage.yaml"), folder.resolve("o.yaml"));
     assertThat(skew("tune @r.yml --scenario @o.yaml --seeds 1..2 --write @b.yml --model 1").out())
         .contains("--model 1 --seeds 3..4");
 

@@ -51,7 +51,7 @@ record TuneFixture(Path directory) {
 
   private Path file(String name) throws IOException {
     Path file = directory.resolve(name);
-    try (InputStream in = TuneFixture.class.getResourceAsStream("tune/" + name)) {
+    try (InputStream in = TuneFixture.class.getResourceAsStream("/alert-cases/" + name)) {
       if (in != null && !Files.exists(file)) {
         Files.copy(in, file);
       }

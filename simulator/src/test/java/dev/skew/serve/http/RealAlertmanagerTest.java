@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealAlertmanagerTest {
 
   private static final String PROGRAM = "prometheus-alertmanager";
-  private static final Path FILES = Path.of("src/test/resources/routing");
+  private static final Path FILES = Path.of("src/test/resources/alert-cases");
   private static final Pattern LISTENING = Pattern.compile("Listening on.* address=(\\S+)\\s");
 
   /** The bcrypt hash of {@code p@ss}. */
