@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** Wall time of whole commands in a new JVM, optionally in alternation with another launcher. */
 public final class ColdMain {
-  private static final int ROUNDS = 7;
+  private static final int ROUNDS = 5;
   private static final List<String> COMMANDS =
       List.of(
           "run truth-crisis --seed 42",
