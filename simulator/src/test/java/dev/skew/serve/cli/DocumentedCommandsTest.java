@@ -77,9 +77,9 @@ class DocumentedCommandsTest {
   private static void check(String command, ExpectedResult expected) throws IOException {
     Answer answer = new Terminal(new Simulation()).type(arguments(command));
 
-    assertThat(answer.err().replaceAll("(?m)^\\d+ of \\d+ runs.*\n", ""))
+    assertThat(answer.err().lines().filter(line -> !line.matches("\\d+ of \\d+ runs.*")))
         .as("errors other than progress of %s", command)
-        .isEmpty();
+        .allMatch(line -> expected.warnings().stream().anyMatch(line::matches));
     assertThat(answer.exitCode())
         .as("%s%n%s", command, answer.out())
         .isEqualTo(expected.exitCode());

@@ -12,9 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The exit code and output that a command from the documentation must produce. */
-record ExpectedResult(int exitCode, boolean soakOnly, List<Pattern> output) {
+record ExpectedResult(int exitCode, boolean soakOnly, List<Pattern> output, List<String> warnings) {
 
   static final Path DIRECTORY = Path.of("src/test/resources/documented-commands");
+
+  /** Starts a pattern for lines that are allowed on standard error. */
+  private static final String WARNING = "warning: ";
 
   static Map<String, ExpectedResult> byCommand() throws IOException {
     Map<String, ExpectedResult> results = new LinkedHashMap<>();
@@ -40,7 +43,8 @@ record ExpectedResult(int exitCode, boolean soakOnly, List<Pattern> output) {
     return new ExpectedResult(
         exitCode,
         soakOnly || other.soakOnly,
-        Stream.concat(output.stream(), other.output.stream()).toList());
+        Stream.concat(output.stream(), other.output.stream()).toList(),
+        warnings);
   }
 
   private static ExpectedResult parse(String exit, List<String> patterns) {
@@ -48,6 +52,10 @@ record ExpectedResult(int exitCode, boolean soakOnly, List<Pattern> output) {
     return new ExpectedResult(
         Integer.parseInt(exit.split(" ", -1)[1]),
         exit.endsWith(" soak"),
-        patterns.stream().map(each -> Pattern.compile(each, Pattern.MULTILINE)).toList());
+        patterns.stream()
+            .filter(each -> !each.startsWith(WARNING))
+            .map(each -> Pattern.compile(each, Pattern.MULTILINE))
+            .toList(),
+        patterns.stream().filter(each -> each.startsWith(WARNING)).toList());
   }
 }
