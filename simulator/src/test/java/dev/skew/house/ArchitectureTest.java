@@ -87,6 +87,15 @@ class ArchitectureTest {
           "serve.cluster",
           "serve.sweep",
           "serve.http",
+          "serve.cli.console",
+          "serve.cli.input",
+          "serve.cli.server",
+          "serve.cli.scenario",
+          "serve.cli.run",
+          "serve.cli.query",
+          "serve.cli.alert",
+          "serve.cli.drill",
+          "serve.cli.assess",
           "serve.cli");
 
   /** Where actors live, or are driven from. */

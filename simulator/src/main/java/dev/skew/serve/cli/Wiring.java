@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.cli.console.BadInputException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

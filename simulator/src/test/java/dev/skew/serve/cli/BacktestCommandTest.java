@@ -1,22 +1,17 @@
 package dev.skew.serve.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.serve.cli.input.OpenMetricsFile;
 import dev.skew.serve.history.ScriptedServer;
-import dev.skew.serve.history.ServerSettings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,8 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 class BacktestCommandTest {
   private static final long START_SECONDS = Instant.parse("2026-11-02T00:00:00Z").getEpochSecond();
@@ -172,23 +165,6 @@ class BacktestCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "2026-11-02",
-        "2026-11-02T01:00:00+01:00",
-        "2026-11-02 00:00",
-        "1793577600",
-        "1793577600000",
-        "7d",
-        "now-168h",
-        "-1w"
-      })
-  void readsEveryFormOfTime(String text) throws BadInputException {
-    assertThat(HistoryTime.parse("--from", text, 1000 * (START_SECONDS + 7 * 86_400)))
-        .isEqualTo(1000 * START_SECONDS);
-  }
-
-  @ParameterizedTest
   @CsvSource({
     "--from=yesterday, is not a valid time",
     "--from=2026-02-30, is not a valid time",
@@ -204,36 +180,5 @@ class BacktestCommandTest {
 
     assertThat(answer.exitCode()).isEqualTo(2);
     assertThat(answer.err()).contains(message);
-  }
-
-  @Test
-  void takesCredentialsFromFilesBeforeTheEnvironment() throws Exception {
-    Map<String, String> token = Map.of("SKEW_PROMETHEUS_TOKEN", "env");
-    String file = write("secret", "pw\n");
-
-    assertThat(sent("Authorization", token)).isEqualTo("Bearer env");
-    assertThat(sent("Authorization", token, "--bearer-token-file", file)).isEqualTo("Bearer pw");
-    assertThat(sent("Authorization", token, "--user", "ann", "--password-file", file))
-        .isEqualTo("Basic YW5uOnB3");
-    assertThat(
-            sent(
-                "Authorization",
-                Map.of("SKEW_PROMETHEUS_USER", "ann", "SKEW_PROMETHEUS_PASSWORD", "pw")))
-        .isEqualTo("Basic YW5uOnB3");
-    assertThat(sent("X-Scope-OrgID", Map.of(), "--header", "X-Scope-OrgID: a|b")).isEqualTo("a|b");
-  }
-
-  private static String sent(String header, Map<String, String> environment, String... options)
-      throws Exception {
-    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-    Console console =
-        new Console(InputStream.nullInputStream(), nowhere, nowhere, false, false, false, 0);
-    try (ScriptedServer server =
-        new ScriptedServer(ScriptedServer.reply(200, ScriptedServer.EMPTY))) {
-      ServerSettings.read(
-          CommandLine.populateCommand(new HistoryConnection(), options)
-              .client("http://" + server.address(), environment, console));
-      return server.requests().get(0).getRequestHeaders().getFirst(header);
-    }
   }
 }

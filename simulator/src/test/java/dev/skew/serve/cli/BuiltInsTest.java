@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.input.BuiltIns;
+import dev.skew.serve.cli.input.InputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.skew.serve.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.skew.kernel.Seed;
 import dev.skew.observe.alert.Phases;
+import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.FileKind;
+import dev.skew.serve.cli.input.RuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +87,7 @@ class RuleFilesTest {
   @Test
   void directoryWithoutRulesOrTooDeepIsRefused() throws Exception {
     assertThatThrownBy(() -> read(directory)).hasMessageContaining("no rule files");
-    write("d/".repeat(RuleDirectory.MAX_DEPTH + 1) + "a.yml", "");
+    write("d/".repeat(33) + "a.yml", "");
     assertThatThrownBy(() -> read(directory)).hasMessageContaining("more than 32 levels");
   }
 
@@ -100,10 +104,18 @@ class RuleFilesTest {
 
   @Test
   void severalFilesCannotBeWrittenToOne() throws Exception {
-    RuleFiles rules = read(write("a.yml", group("a")), write("b.yml", group("b")));
+    Path first = write("a.yml", group("a"));
+    Path second = write("b.yml", group("b"));
 
-    assertThatThrownBy(() -> RuleOutput.of(rules, directory.resolve("out.yml")))
-        .hasMessageContaining("name a directory");
+    Answer answer =
+        terminal.type(
+            "tune",
+            first.toString(),
+            second.toString(),
+            "--write",
+            directory.resolve("out.yml").toString());
+
+    assertThat(answer.err()).contains("name a directory");
   }
 
   @Test
@@ -157,7 +169,7 @@ class RuleFilesTest {
   }
 
   private static RuleFiles read(Path... paths) throws BadInputException {
-    return RuleFiles.read(List.of(paths), Model.DEFAULT);
+    return RuleFiles.read(List.of(paths), Model.DEFAULT, RuleFile.Dialect.DEFAULT);
   }
 
   private Path write(String name, String text) throws IOException {

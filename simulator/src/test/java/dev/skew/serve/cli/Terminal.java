@@ -1,6 +1,8 @@
 package dev.skew.serve.cli;
 
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Services;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

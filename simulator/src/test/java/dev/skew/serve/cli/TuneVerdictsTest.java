@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Path;

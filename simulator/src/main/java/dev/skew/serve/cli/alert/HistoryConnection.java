@@ -1,0 +1,157 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.observe.promql.Durations;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.history.Endpoint;
+import dev.skew.serve.history.HttpTransport;
+import dev.skew.serve.history.PrometheusClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options for the connection to a Prometheus server. */
+final class HistoryConnection {
+  private static final String USER = "SKEW_PROMETHEUS_USER";
+  private static final String PASSWORD = "SKEW_PROMETHEUS_PASSWORD";
+  private static final String TOKEN = "SKEW_PROMETHEUS_TOKEN";
+  private static final int DEFAULT_RETRIES = 3;
+  private static final int MAX_RETRIES = 20;
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "User for basic authentication (default: " + USER + ").")
+  private @Nullable String user;
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "File with the user's password (default: the value of " + PASSWORD + ").")
+  private @Nullable Path passwordFile;
+
+  @Option(
+      names = "--bearer-token-file",
+      paramLabel = "FILE",
+      description = "File with a bearer token (default: the value of " + TOKEN + ").")
+  private @Nullable Path tokenFile;
+
+  @Option(
+      names = "--header",
+      paramLabel = "NAME:VALUE",
+      description = "Extra HTTP header, such as 'X-Scope-OrgID: team-a'. Repeatable.")
+  private List<String> headers = new ArrayList<>();
+
+  @Option(
+      names = "--ca-file",
+      paramLabel = "FILE",
+      description = "PEM certificates to trust for HTTPS.")
+  private @Nullable Path caFile;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      description = "Time limit for each request (default: 1m).")
+  private @Nullable String timeout;
+
+  @Option(
+      names = "--retries",
+      paramLabel = "N",
+      description = "Retries of a failed request (default: " + DEFAULT_RETRIES + ").")
+  private int retries = DEFAULT_RETRIES;
+
+  boolean isGiven() {
+    return user != null
+        || passwordFile != null
+        || tokenFile != null
+        || caFile != null
+        || timeout != null
+        || !headers.isEmpty()
+        || retries != DEFAULT_RETRIES;
+  }
+
+  PrometheusClient client(String url, Map<String, String> environment, Console console)
+      throws BadInputException {
+    if (retries < 0 || retries > MAX_RETRIES) {
+      throw new BadInputException(
+          "--retries must be between 0 and " + MAX_RETRIES + ", got " + retries);
+    }
+    Endpoint endpoint = new Endpoint(url);
+    for (String header : headers) {
+      String[] parts = header.split("[:=]", 2);
+      if (parts.length < 2) {
+        throw new BadInputException(
+            "--header: expected NAME:VALUE, such as 'X-Scope-OrgID: team-a'");
+      }
+      endpoint.header(parts[0].strip(), parts[1].strip());
+    }
+    authenticate(endpoint, environment);
+    HttpTransport transport =
+        new HttpTransport(
+            endpoint,
+            Duration.ofMillis(HistoryTime.duration("--timeout", timeout == null ? "1m" : timeout)),
+            caFile == null ? null : InputFiles.text(caFile, "a certificate file"));
+    return new PrometheusClient(
+        transport,
+        retries,
+        (millis, reason) -> {
+          console.clearLive();
+          console
+              .err()
+              .println(endpoint + ": " + reason + "; retrying in " + Durations.format(millis));
+          console.err().flush();
+          TimeUnit.MILLISECONDS.sleep(millis);
+        });
+  }
+
+  /** Options and the URL take precedence over the environment. */
+  private void authenticate(Endpoint endpoint, Map<String, String> environment)
+      throws BadInputException {
+    if (tokenFile != null) {
+      endpoint.bearerToken(secret("--bearer-token-file", tokenFile));
+    }
+    boolean hasBasicOptions = user != null || passwordFile != null;
+    if (!hasBasicOptions && endpoint.hasCredentials()) {
+      return;
+    }
+    String token = environment.getOrDefault(TOKEN, "");
+    String name = user != null ? user : environment.getOrDefault(USER, "");
+    String password =
+        passwordFile != null
+            ? secret("--password-file", passwordFile)
+            : environment.getOrDefault(PASSWORD, "");
+    if (!hasBasicOptions && !token.isEmpty()) {
+      endpoint.bearerToken(token);
+    } else if (name.contains(":")) {
+      String[] parts = name.split(":", 2);
+      endpoint.basicAuth(parts[0], parts[1]);
+    } else if (!name.isEmpty() && !password.isEmpty()) {
+      endpoint.basicAuth(name, password);
+    } else if (!name.isEmpty() || !password.isEmpty()) {
+      throw new BadInputException(
+          "basic authentication needs both --user (or %s) and --password-file (or %s)"
+              .formatted(USER, PASSWORD));
+    }
+  }
+
+  /** The error omits the path, which may be the secret itself, typed by mistake. */
+  private static String secret(String option, Path file) throws BadInputException {
+    String secret;
+    try {
+      secret = InputFiles.text(file, "a secret").replace("\uFEFF", "").strip();
+    } catch (BadInputException e) {
+      throw new BadInputException(
+          option + ": cannot read the file; expected the path of a text file");
+    }
+    if (secret.isEmpty()) {
+      throw new BadInputException(option + " " + file + ": the file is empty");
+    }
+    return secret;
+  }
+}

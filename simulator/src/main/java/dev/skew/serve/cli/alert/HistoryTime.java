@@ -1,0 +1,92 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.backtest.TimeRange;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.QueryTime;
+import java.time.DateTimeException;
+import java.time.Duration;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the absolute and relative times of the history options. */
+final class HistoryTime {
+  /** Smaller numbers, such as 7 or 20261102, are mistakes, unless a dump starts at the epoch. */
+  static final long EARLIEST_PLAUSIBLE_MILLIS = 100_000_000_000L;
+
+  private static final long YEAR_10000_MILLIS = 253_402_300_800_000L;
+
+  private HistoryTime() {}
+
+  /** Reads a time; one without a zone is UTC. */
+  static long parse(String place, String text, long nowMillis) throws BadInputException {
+    try {
+      long millis = millis(text.strip(), nowMillis);
+      if (Math.abs(millis) < YEAR_10000_MILLIS) {
+        return millis;
+      }
+      throw new BadInputException(
+          place + ": '" + text + "' is out of range; Unix timestamps are in seconds");
+    } catch (DateTimeException | IllegalArgumentException | TypeConversionException e) {
+      throw new BadInputException(
+          place
+              + ": '"
+              + text
+              + "' is not a valid time; expected RFC 3339 (2026-11-02T08:00:00Z), a date"
+              + " (2026-11-02), a Unix timestamp, or a relative time (7d, now-6h, now)");
+    }
+  }
+
+  private static long millis(String text, long nowMillis) {
+    if (text.equals("now")) {
+      return nowMillis;
+    }
+    if (text.matches("\\d{13}")) {
+      return Long.parseLong(text); // Milliseconds, as in Grafana's URLs.
+    }
+    if (text.matches("\\d{4}-\\d\\d-\\d\\d.*")) {
+      String time =
+          text.length() == 10
+              ? text + "T00:00"
+              : text.replaceFirst(" ?UTC$", "Z").replace(' ', 'T');
+      return new QueryTime.Converter()
+          .convert(time.matches(".{11}[\\d:.]+") ? time + "Z" : time)
+          .millis();
+    }
+    return text.matches("[\\d.]+")
+        ? new QueryTime.Converter().convert(text).millis()
+        : nowMillis - Durations.parse(text.replaceFirst("^(now)? *- *", ""));
+  }
+
+  /** Reads {@code FROM..TO}. */
+  static TimeRange range(String place, String text, long nowMillis) throws BadInputException {
+    String[] ends = text.split("\\.\\.", -1);
+    if (ends.length != 2) {
+      throw new BadInputException(
+          place
+              + ": expected FROM..TO, such as 2026-11-02T08:00..2026-11-02T09:30, got '"
+              + text
+              + "'");
+    }
+    TimeRange range =
+        new TimeRange(parse(place, ends[0], nowMillis), parse(place, ends[1], nowMillis));
+    if (range.millis() <= 0) {
+      throw new BadInputException(place + ": the start must be before the end, got " + range);
+    }
+    return range;
+  }
+
+  /** Reads a duration between 1 ms and one day. */
+  static long duration(String option, String text) throws BadInputException {
+    String problem =
+        option + ": expected a duration from 1ms to 1d, such as 30s, got '" + text + "'";
+    try {
+      long millis = Durations.parse(text);
+      if (millis <= 0 || millis > Duration.ofDays(1).toMillis()) {
+        throw new BadInputException(problem);
+      }
+      return millis;
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException(problem);
+    }
+  }
+}

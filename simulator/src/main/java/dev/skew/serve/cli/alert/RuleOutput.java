@@ -1,0 +1,114 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.tune.BetterFile;
+import dev.skew.rehearse.tune.Tuning;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.RuleFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The target of {@code --write}: a file for one rule file, otherwise a directory. */
+final class RuleOutput {
+  private final RuleFiles rules;
+  private final Path target;
+  private final List<Path> files;
+
+  private RuleOutput(RuleFiles rules, Path target, List<Path> files) {
+    this.rules = rules;
+    this.target = target;
+    this.files = files;
+  }
+
+  /** Checks the target without writing, so that a mistake is reported before a long run. */
+  static RuleOutput of(RuleFiles rules, Path target) throws BadInputException {
+    boolean isFile =
+        !Files.isDirectory(target)
+            && (Files.exists(target) || target.toString().matches("(?i).*\\.(ya?ml|json)"));
+    boolean hasDirectory =
+        Files.isDirectory(target) || rules.named().stream().anyMatch(Files::isDirectory);
+    List<Path> files;
+    if (rules.files().size() == 1 && (isFile || !hasDirectory)) {
+      files = List.of(target);
+    } else if (isFile) {
+      throw new BadInputException(
+          "%s: cannot write %d rule files to one file; name a directory"
+              .formatted(target, rules.files().size()));
+    } else {
+      Path base = commonDirectory(rules);
+      files =
+          rules.files().stream()
+              .map(file -> target.resolve(base.relativize(absolute(file.path()))))
+              .toList();
+    }
+    for (Path file : files) {
+      requireWritable(file);
+    }
+    return new RuleOutput(rules, target, files);
+  }
+
+  /** Writes every rule file, changed or not, once all edits are verified. Returns their paths. */
+  List<Path> write(Tuning tuning) throws BadInputException {
+    List<RuleSource> edited;
+    try {
+      edited = BetterFile.of(rules.sources(), tuning);
+    } catch (BadFileException e) {
+      List<String> problems = new ArrayList<>(List.of(target + ": not written"));
+      e.problems().forEach(problem -> problems.add(problem.toString()));
+      throw new BadInputException(problems);
+    }
+    for (int i = 0; i < files.size(); i++) {
+      Path file = files.get(i);
+      try {
+        if (!Files.isDirectory(parent(file))) {
+          Files.createDirectories(parent(file));
+        }
+        Files.writeString(file, edited.get(i).text());
+      } catch (IOException e) {
+        throw new BadInputException(file + ": cannot write: " + InputFiles.reason(file, e));
+      }
+    }
+    return files;
+  }
+
+  private static void requireWritable(Path file) throws BadInputException {
+    Path existing = absolute(file);
+    while (!Files.exists(existing)) {
+      existing = parent(existing);
+    }
+    if (Files.isDirectory(existing) == Files.exists(file) || !Files.isWritable(existing)) {
+      throw new BadInputException(
+          "%s: cannot write: %s is not a writable %s"
+              .formatted(file, existing, Files.exists(file) ? "file" : "directory"));
+    }
+  }
+
+  private static Path commonDirectory(RuleFiles rules) {
+    List<Path> directories = new ArrayList<>();
+    rules.files().forEach(file -> directories.add(parent(file.path())));
+    rules.named().stream()
+        .filter(Files::isDirectory)
+        .forEach(directory -> directories.add(absolute(directory)));
+    Path common = directories.get(0);
+    for (Path directory : directories) {
+      while (!directory.startsWith(common)) {
+        common = parent(common);
+      }
+    }
+    return common;
+  }
+
+  private static Path parent(Path path) {
+    return Objects.requireNonNull(absolute(path).getParent());
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
+}

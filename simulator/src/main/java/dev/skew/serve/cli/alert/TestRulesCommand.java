@@ -1,0 +1,134 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.ruletest.RuleTestFile;
+import dev.skew.observe.ruletest.RuleTestReport;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.ModeConverter;
+import dev.skew.serve.cli.input.BuiltIns;
+import dev.skew.serve.cli.input.FileKind;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.RuleDirectory;
+import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.result.Words;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs the files that {@code promtool test rules} runs. */
+@Command(
+    name = "test-rules",
+    description = {
+      "Run rule unit tests written for promtool test rules.",
+      "",
+      "As in promtool, all groups are evaluated together at the evaluation_interval of the test"
+          + " file. The exit code is 1 if a test fails."
+    })
+public final class TestRulesCommand implements Callable<Integer> {
+
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = "Test files, directories or built-in names.")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--mode",
+      paramLabel = "2|3",
+      converter = ModeConverter.class,
+      defaultValue = "3",
+      description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
+  private Mode mode = Mode.V3;
+
+  public TestRulesCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException, IOException {
+    int checks = 0;
+    int failures = 0;
+    for (Path file : testFiles()) {
+      RuleTestReport report = run(file);
+      report.failures().forEach(console.out()::println);
+      checks += report.checks();
+      failures += report.failures().size();
+    }
+    console.out().println(Words.count(checks, "check") + ", " + Words.count(failures, "failure"));
+    console.out().flush();
+    return failures == 0 ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private List<Path> testFiles() throws BadInputException {
+    List<Path> found = new ArrayList<>();
+    for (Path argument : files) {
+      Path path = InputFiles.locate(argument, BuiltIns.Kind.RULE_TESTS);
+      found.addAll(Files.isDirectory(path) ? testFilesIn(path) : List.of(path));
+    }
+    return found;
+  }
+
+  private static List<Path> testFilesIn(Path directory) throws BadInputException {
+    List<Path> found = new ArrayList<>();
+    for (Path file : RuleDirectory.files(directory)) {
+      if (FileKind.of(InputFiles.ruleText(file)) == FileKind.RULE_TESTS) {
+        found.add(file);
+      }
+    }
+    if (found.isEmpty()) {
+      throw new BadInputException(directory + ": no test files; expected files with rule_files");
+    }
+    return found;
+  }
+
+  private RuleTestReport run(Path file) throws BadInputException, IOException {
+    try {
+      RuleTestFile tests = RuleTestFile.read(file.toString(), InputFiles.ruleText(file), mode);
+      List<Path> paths = new ArrayList<>();
+      for (String pattern : tests.ruleFiles()) {
+        paths.addAll(matching(file, pattern));
+      }
+      RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
+      RuleFiles rules =
+          paths.isEmpty() ? RuleFiles.NONE : RuleFiles.read(paths, Model.DEFAULT, dialect);
+      rules.printNotes(console);
+      return tests.run(rules.groups(), rules.merged().skipped());
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
+    }
+  }
+
+  /** The files of a pattern beside the file of tests, in the order of their names. */
+  private static List<Path> matching(Path file, String pattern)
+      throws BadInputException, IOException {
+    Path wanted = file.toAbsolutePath().resolveSibling(pattern).normalize();
+    Path folder = wanted.getParent();
+    List<Path> found = new ArrayList<>();
+    if (folder != null && Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> matches =
+          Files.newDirectoryStream(folder, String.valueOf(wanted.getFileName()))) {
+        matches.forEach(found::add);
+      }
+    }
+    if (found.isEmpty()) {
+      throw new BadInputException(file + ": rule_files: no file matches " + pattern);
+    }
+    found.sort(null);
+    return found;
+  }
+}

@@ -1,0 +1,331 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.backtest.HistoryException;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.Gate;
+import dev.skew.rehearse.tune.Requirement;
+import dev.skew.rehearse.tune.RoutineRates;
+import dev.skew.rehearse.tune.RuleBook;
+import dev.skew.rehearse.tune.Tuner;
+import dev.skew.rehearse.tune.Tuning;
+import dev.skew.rehearse.tune.Tuning.Seeds;
+import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.result.TuneReport;
+import dev.skew.serve.result.TuneSections;
+import dev.skew.serve.result.Words;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** Judges alert rules by many futures, and looks for better ones. */
+@Command(
+    name = "tune",
+    description = {
+      "Evaluate alert rules against simulated faults and recommend changes.",
+      "",
+      "Shows which alerts page for each fault and how soon, which faults nothing detects, and which rules fire during routine events. Without --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
+    })
+public final class TuneCommand implements Callable<Integer> {
+
+  private static final int JOBS_MAX = 256;
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "RULES",
+      arity = "1..*",
+      description = "Rule files, directories or built-in names.")
+  private List<Path> rules = new ArrayList<>();
+
+  @Mixin private TuneScenarios scenarios = new TuneScenarios();
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      converter = SeedRange.Converter.class,
+      description =
+          "Seed range, at least two seeds (default: 1..100 with --scenario; 1..4 for the automatic plan and with --per-entry).")
+  private @Nullable SeedRange seeds;
+
+  @Option(
+      names = "--routine",
+      paramLabel = "RATES",
+      description = "Weekly rates of routine events, such as rolling-restart=2,pause=0, or off.")
+  private @Nullable String routine;
+
+  @Option(
+      names = "--quiet-seeds",
+      paramLabel = "A..B",
+      converter = SeedRange.Converter.class,
+      description = "Additional seeds to run with no fault, to refine the false positive rate.")
+  private @Nullable SeedRange quietSeeds;
+
+  @Option(
+      names = "--against",
+      paramLabel = "RULES",
+      description = "Baseline rules to compare with on the same seeds. Repeatable.")
+  private List<Path> against = new ArrayList<>();
+
+  @Option(
+      names = {"--alertmanager", "--routing"},
+      paramLabel = "FILE",
+      description =
+          "Alertmanager configuration. Makes --require apply to notifications, "
+              + "including Alertmanager delays, instead of firing alerts.")
+  private @Nullable Path routing;
+
+  @Option(
+      names = "--require",
+      paramLabel = "LIST",
+      converter = Requirements.class,
+      description =
+          "Exit 1 unless the rules meet these requirements, such as "
+              + "recall>=0.95,p95-delay<=2m,false-pages<=1/week.")
+  private List<Requirement> requirements = List.of();
+
+  @Option(
+      names = "--allow-untested",
+      description =
+          "Let --require pass although some rules are skipped, too long or match no series.")
+  private boolean allowsUntested;
+
+  @Option(
+      names = "--allow-undelivered",
+      description = "Let --require pass although the routing drops or mutes some alerts.")
+  private boolean allowsUndelivered;
+
+  @Option(
+      names = "--details",
+      description = "Also print the plan, all statistics and every untested rule.")
+  private boolean isDetailed;
+
+  @Option(
+      names = "--write",
+      paramLabel = "PATH",
+      description =
+          "Write a copy of the rules with the recommendations applied: a file, or a directory for several files.")
+  private @Nullable Path better;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE.html",
+      description = "Also write an HTML report with charts.")
+  private @Nullable Path page;
+
+  @Option(
+      names = "--export",
+      paramLabel = "DIR",
+      description =
+          "Export the first miss of each fault and the first false positive as promtool"
+              + " rule tests and OpenMetrics files.")
+  private @Nullable Path export;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Parallel runs (default: number of CPUs).")
+  private @Nullable Integer jobs;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "Output format: text, json, html or junit (default: ${DEFAULT-VALUE}).")
+  private TuneFormat format = TuneFormat.TEXT;
+
+  @Mixin private HistoryOptions history = new HistoryOptions();
+
+  public TuneCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  /** Reads the list of {@code --require}. */
+  static final class Requirements implements ITypeConverter<List<Requirement>> {
+
+    @Override
+    public List<Requirement> convert(String text) {
+      try {
+        return Requirement.parse(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    requirePossible();
+    Map<String, Double> rates = rates();
+    TuneScenarios.Selection selection = scenarios.read(services, console);
+    RuleFiles files = read(rules, selection);
+    Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
+    routes.notes().forEach(note -> console.err().println("note: " + note));
+    RuleBook book = book(files, routes);
+    Optional<RuleBook> old =
+        against.isEmpty() ? Optional.empty() : Optional.of(book(read(against, selection), routes));
+    Optional<TuningPlan> plan = scenarios.plan(selection, book, old, console);
+    if (scenarios.isDryRun()) {
+      new TuneText(console).write(TuneSections.plan(plan.orElseThrow()));
+      return ExitCode.MET;
+    }
+    RuleOutput output = better == null ? null : RuleOutput.of(files, better);
+    TuneExport target = export == null ? null : TuneExport.into(export);
+    Seeds halves = Seeds.of(seeds().first(), seeds().last());
+    Tuner.Setup setup =
+        plan.map(each -> each.setup(book, halves))
+            .orElseGet(() -> Tuner.Setup.of(book, selection.experiments(), halves))
+            .rates(rates);
+    Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
+    Tuning tuning =
+        new TuneRunner(tuner, console, services.wallNanos())
+            .run(jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
+    Gate gate = new Gate(requirements, routing != null, allowsUntested, allowsUndelivered);
+    TuneReport report =
+        TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes);
+    format.write(report, isDetailed, console);
+    if (page != null) {
+      TuneExport.write(page, report.html());
+    }
+    if (output != null) {
+      sayHowToCheck(output.write(tuning), tuning);
+    }
+    if (target != null) {
+      target.write(tuning, services.runner(), files, console);
+    }
+    return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private SeedRange seeds() {
+    return seeds == null ? scenarios.defaultSeeds() : seeds;
+  }
+
+  private Map<String, Double> rates() throws BadInputException {
+    try {
+      return routine == null ? Map.of() : RoutineRates.parse(routine);
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException("--routine: " + e.getMessage());
+    }
+  }
+
+  /** Adds the evidence for false positives: quiet seeds and history. */
+  private Tuner tuner(Tuner.Setup base, MonitoringProfile profile) throws BadInputException {
+    Tuner.Setup setup =
+        quietSeeds == null ? base : base.quietSeeds(quietSeeds.first(), quietSeeds.last());
+    List<RuleGroup> groups = new ArrayList<>(setup.book().groups());
+    setup.old().ifPresent(old -> groups.addAll(old.groups()));
+    setup.experiments().stream()
+        .limit(1)
+        .forEach(each -> groups.addAll(each.scenario().builtInRules()));
+    Optional<History> evidence =
+        history.load(
+            groups, profile.equals(MonitoringProfile.DEFAULT) ? null : profile.mode(), console);
+    try {
+      return new Tuner(services.runner(), evidence.map(setup::history).orElse(setup));
+    } catch (IllegalArgumentException | HistoryException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void sayHowToCheck(List<Path> written, Tuning tuning) {
+    if (format != TuneFormat.TEXT) {
+      return;
+    }
+    String target = String.valueOf(written.size() == 1 ? written.get(0) : better);
+    if (tuning.additions().isEmpty()
+        && tuning.rules().stream().allMatch(rule -> rule.advice().isEmpty())) {
+      console.out().printf("%nRules written to %s, unchanged.%n", target);
+      return;
+    }
+    StringBuilder options = new StringBuilder();
+    if (!rules.contains(better)) {
+      rules.forEach(path -> options.append(" --against ").append(Words.quoted(path.toString())));
+    }
+    options.append(scenarios.arguments());
+    options.append(routing == null ? "" : " --routing " + Words.quoted(routing.toString()));
+    options.append(routine == null ? "" : " --routine " + Words.quoted(routine));
+    console
+        .out()
+        .printf(
+            "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
+            target,
+            services.program(),
+            Words.quoted(target),
+            options,
+            seeds().last() + 1,
+            seeds().last() + seeds().count());
+    if (history.isGiven()) {
+      console.out().println("Repeat the history options to include its false positives.");
+    }
+  }
+
+  /** Before the runs, so that a bad path costs nothing. */
+  private static void requireFolderOf(String option, @Nullable Path file) throws BadInputException {
+    Path folder = file == null ? null : file.toAbsolutePath().normalize().getParent();
+    if (file != null && (folder == null || !Files.isDirectory(folder))) {
+      throw new BadInputException(option + " " + file + ": directory does not exist");
+    }
+  }
+
+  private void requirePossible() throws BadInputException {
+    requireFolderOf("--write", better);
+    requireFolderOf("--report", page);
+    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
+      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
+    }
+    if (scenarios.isDryRun()
+        && (!requirements.isEmpty()
+            || format != TuneFormat.TEXT
+            || better != null
+            || page != null
+            || export != null)) {
+      throw new BadInputException(
+          "--dry-run has no results; remove --require, --format, --write, --report and --export");
+    }
+    if (format == TuneFormat.JUNIT && requirements.isEmpty()) {
+      throw new BadInputException("--format junit requires --require");
+    }
+    if (seeds().count() < 2) {
+      throw new BadInputException(
+          "--seeds: at least two seeds are required, one half to select settings and "
+              + "one to validate them; use a range such as 1..100");
+    }
+  }
+
+  private RuleFiles read(List<Path> paths, TuneScenarios.Selection selection)
+      throws BadInputException {
+    RuleFiles files = RuleFiles.read(paths, selection.model(), selection.profile().dialect());
+    files.printNotes(console);
+    return files;
+  }
+
+  private static RuleBook book(RuleFiles files, Routing routing) throws BadInputException {
+    try {
+      return RuleBook.of(files.merged(), routing);
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+    }
+  }
+}

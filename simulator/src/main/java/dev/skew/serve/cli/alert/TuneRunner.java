@@ -1,0 +1,77 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.rehearse.tune.Trial;
+import dev.skew.rehearse.tune.Tuner;
+import dev.skew.rehearse.tune.Tuning;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.console.StudyProgress;
+import dev.skew.serve.cli.console.Sweep;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+
+/** Executes the runs of a tuning in parallel and shows progress on standard error. */
+final class TuneRunner {
+
+  /** Between progress lines in a log, where they cannot be overwritten. */
+  private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
+
+  private final Tuner tuner;
+  private final Console console;
+  private final LongSupplier wallNanos;
+  private final StudyProgress progress;
+  private long loggedNanos;
+
+  TuneRunner(Tuner tuner, Console console, LongSupplier wallNanos) {
+    this.tuner = tuner;
+    this.console = console;
+    this.wallNanos = wallNanos;
+    this.progress = new StudyProgress(console, tuner.runs(), "run", wallNanos);
+    this.loggedNanos = wallNanos.getAsLong() - LOG_INTERVAL_NANOS;
+  }
+
+  Tuning run(int jobs) throws Sweep.RunFailedException, InterruptedException {
+    try {
+      progress.show();
+      for (List<Trial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
+        log();
+        run(batch, jobs);
+      }
+      console.live("comparing candidate settings");
+      return tuner.tuning();
+    } finally {
+      console.clearLive();
+    }
+  }
+
+  private void run(List<Trial> batch, int jobs)
+      throws Sweep.RunFailedException, InterruptedException {
+    Iterator<Trial> finished = batch.iterator();
+    try {
+      new Sweep(new SeedRange(0, batch.size() - 1), Math.min(jobs, batch.size()))
+          .run(
+              index -> tuner.run(batch.get((int) index)),
+              outcome -> {
+                tuner.add(outcome);
+                progress.onDone(finished.next().label());
+                log();
+                return true;
+              });
+    } catch (Sweep.RunFailedException e) {
+      // The sweep is over positions in the batch; the user needs the seed.
+      throw new Sweep.RunFailedException(
+          batch.get((int) e.seed()).seed(), Objects.requireNonNullElse(e.getCause(), e));
+    }
+  }
+
+  private void log() {
+    long now = wallNanos.getAsLong();
+    if (!console.isLive() && now - loggedNanos >= LOG_INTERVAL_NANOS) {
+      loggedNanos = now;
+      console.err().println(progress.text());
+      console.err().flush();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.Experiment;
+import dev.skew.rehearse.tune.RuleBook;
+import dev.skew.rehearse.tune.TuningPlan;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.ProfileOption;
+import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.result.Words;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code tune} that choose what is simulated. */
+final class TuneScenarios {
+
+  @Option(
+      names = "--scenario",
+      paramLabel = "FILE",
+      description =
+          "Scenario with the faults to detect: a file or built-in name. Repeatable (default: planned from the metrics that the rules read).")
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--per-entry",
+      description =
+          "With --scenario, treat each timeline entry as a fault of its own and run all of them with every seed, as an automatic plan does.")
+  private boolean isPerEntry;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Run only these faults of the automatic plan.")
+  private List<String> faults = new ArrayList<>();
+
+  @Option(
+      names = "--save-plan",
+      paramLabel = "DIR",
+      description = "Write the automatic plan as scenario files.")
+  private @Nullable Path directory;
+
+  @Option(names = "--dry-run", description = "List the automatic plan without running it.")
+  private boolean isDryRun;
+
+  @Mixin private ProfileOption profile = new ProfileOption();
+  @Mixin private ModelOption model = new ModelOption();
+
+  /** The user's scenarios, which may be none, and the settings that all runs share. */
+  record Selection(List<Experiment> experiments, MonitoringProfile profile, Model model) {}
+
+  boolean isDryRun() {
+    return isDryRun;
+  }
+
+  SeedRange defaultSeeds() {
+    return new SeedRange(1, files.isEmpty() || isPerEntry ? TuningPlan.DEFAULT_SEEDS : 100);
+  }
+
+  Selection read(Services services, Console console) throws BadInputException {
+    if (files.isEmpty()) {
+      return new Selection(
+          List.of(), profile.value(), Objects.requireNonNullElse(model.value(), Model.DEFAULT));
+    }
+    if (!faults.isEmpty() || directory != null || isDryRun) {
+      throw new BadInputException(
+          "--faults, --save-plan and --dry-run apply to the automatic plan; remove --scenario");
+    }
+    List<Experiment> experiments = new ArrayList<>();
+    for (Path file : files) {
+      Scenario scenario =
+          profile.apply(
+              ScenarioFile.read(file, services.parser(), model.value()).scenario(), console);
+      Experiment experiment =
+          isPerEntry ? Experiment.byEntry(scenario) : Experiment.byClass(scenario);
+      if (experiment.faults().isEmpty()) {
+        throw new BadInputException(file + ": no faults to detect; add a fault to the timeline");
+      }
+      for (Experiment earlier : experiments) {
+        requireCompatible(file, scenario, earlier.scenario());
+      }
+      experiments.add(experiment);
+    }
+    Scenario first = experiments.get(0).scenario();
+    return new Selection(experiments, first.monitoring(), first.model());
+  }
+
+  private static void requireCompatible(Path file, Scenario scenario, Scenario earlier)
+      throws BadInputException {
+    if (scenario.name().equals(earlier.name())) {
+      throw new BadInputException(
+          file + ": another scenario is also named " + scenario.name() + "; rename one");
+    }
+    if (!scenario.model().equals(earlier.model())
+        || !scenario.monitoring().equals(earlier.monitoring())) {
+      throw new BadInputException(
+          file
+              + ": its model or monitoring profile differs from that of "
+              + earlier.name()
+              + "; set one for all with --model or --profile");
+    }
+  }
+
+  /** The automatic plan, saved if requested; empty if the user gave scenarios. */
+  Optional<TuningPlan> plan(
+      Selection selection, RuleBook book, Optional<RuleBook> against, Console console)
+      throws BadInputException {
+    if (!files.isEmpty()) {
+      return Optional.empty();
+    }
+    TuningPlan plan = TuningPlan.of(book, against, selection.profile(), selection.model());
+    try {
+      plan = plan.only(faults);
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException("--faults: " + e.getMessage());
+    }
+    if (directory != null) {
+      TuneExport.into(directory).write(plan, console);
+    }
+    return Optional.of(plan);
+  }
+
+  /** The options with a leading space, for printed commands. */
+  String arguments() {
+    return files.stream()
+            .map(file -> " --scenario " + Words.quoted(file.toString()))
+            .collect(Collectors.joining())
+        + (isPerEntry ? " --per-entry" : "")
+        + (faults.isEmpty() ? "" : " --faults " + String.join(",", faults))
+        + profile.argument()
+        + model.argument();
+  }
+}

@@ -1,0 +1,107 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.rehearse.tune.FaultResponse;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.result.TuneReport;
+import dev.skew.serve.result.TuneSection;
+import dev.skew.serve.result.TuneSections;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Lays out a tuning report. Prose wraps on a terminal only, so that logs can be searched. */
+final class TuneText {
+
+  private static final int DEFAULT_MATRIX_WIDTH = 100;
+  private static final int MIN_WRAPPED_WIDTH = 20;
+
+  private final Console console;
+  private final int width;
+
+  TuneText(Console console) {
+    this.console = console;
+    this.width = console.isTerminal() ? console.columns() : Integer.MAX_VALUE;
+  }
+
+  void write(TuneReport report, boolean isDetailed) {
+    TuneSections content = new TuneSections(report, isDetailed);
+    console.out().println(console.paint(Paint.STRONG, printable(report.title())));
+    content.introduction().forEach(line -> wrap("", line, 0));
+    matrix(report);
+    content.sections().forEach(this::write);
+  }
+
+  private void matrix(TuneReport report) {
+    int matrixWidth = console.isTerminal() ? width : DEFAULT_MATRIX_WIDTH;
+    report
+        .matrixByScenario()
+        .forEach(
+            (name, rows) -> {
+              title("Faults and alerts: " + name);
+              new TuneMatrix(rows, report.tuning())
+                  .lines(matrixWidth - 2)
+                  .forEach(line -> console.out().println(printable("  " + line).stripTrailing()));
+            });
+    if (!FaultResponse.alertsOf(report.matrix()).isEmpty()) {
+      console.out().println();
+      TuneMatrix.LEGEND.forEach(line -> wrap("  ", line, 2));
+    }
+  }
+
+  void write(TuneSection section) {
+    title(section.title());
+    if (!section.rows().isEmpty()) {
+      table(section);
+    }
+    section.paragraphs().forEach(line -> wrap("  ", line, line.startsWith(" ") ? 6 : 4));
+    section.code().forEach(line -> console.out().println("  " + printable(line)));
+  }
+
+  private void title(String title) {
+    console.out().println();
+    console.out().println(console.paint(Paint.STRONG, title));
+  }
+
+  private void table(TuneSection section) {
+    List<List<String>> rows = new ArrayList<>(section.rows());
+    if (!section.columns().isEmpty()) {
+      rows.add(0, section.columns());
+    }
+    int last = rows.get(0).size() - 1;
+    int[] widths = new int[last];
+    Arrays.setAll(widths, i -> rows.stream().mapToInt(row -> row.get(i).length()).max().orElse(0));
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder("  ");
+      for (int i = 0; i < last; i++) {
+        line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
+      }
+      int start = line.length();
+      wrap("", line + row.get(last), width - start < MIN_WRAPPED_WIDTH ? 6 : start);
+    }
+  }
+
+  /** Breaks at spaces; a word that is longer than a line stays whole. */
+  private void wrap(String prefix, String text, int indent) {
+    String rest = printable(prefix + text).stripTrailing();
+    while (rest.length() > width) {
+      int space = rest.lastIndexOf(' ', width);
+      int end = space > indent ? space : rest.indexOf(' ', Math.max(width, indent + 1));
+      if (end < 0) {
+        break;
+      }
+      console.out().println(painted(rest.substring(0, end).stripTrailing()));
+      rest = " ".repeat(indent) + rest.substring(end).strip();
+    }
+    console.out().println(painted(rest));
+  }
+
+  private String painted(String line) {
+    return line.replace(": met,", ": " + console.paint(Paint.GOOD, "met") + ",")
+        .replace(": not met,", ": " + console.paint(Paint.BAD, "not met") + ",");
+  }
+
+  private static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", " ");
+  }
+}

@@ -1,0 +1,133 @@
+package dev.skew.serve.cli.assess;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
+import dev.skew.rehearse.ledger.Decision;
+import dev.skew.rehearse.ledger.Ledger;
+import dev.skew.rehearse.ledger.LedgerJson;
+import dev.skew.rehearse.ledger.Tally;
+import dev.skew.rehearse.ledger.Toll;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.BuiltIns;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.result.Words;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prices a decision that trades truth for speed. */
+@Command(
+    name = "debt",
+    description = {
+      "Estimate the cost of a design decision that weakens consistency.",
+      "",
+      "Runs the same workload and seeds with and without the decision. Reports "
+          + "conflicts, manual fixes, lost updates and their cost per day, with 95 %% "
+          + "confidence intervals."
+    })
+public final class DebtCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(paramLabel = "FILE", description = "Decision file or built-in name.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      converter = SeedRange.Converter.class,
+      defaultValue = "1..10",
+      description = "Seed range, at least two seeds (default: ${DEFAULT-VALUE}).")
+  private SeedRange seeds = new SeedRange(1, 10);
+
+  @Mixin private ModelOption model = new ModelOption();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  public DebtCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    if (seeds.count() < 2) {
+      throw new BadInputException(
+          "--seeds: a confidence interval requires at least two seeds, such as 1..10");
+    }
+    Ledger ledger = ledger();
+    if (format.isJson()) {
+      new JsonResults(console.out(), "").line(json -> LedgerJson.write(json, ledger));
+    } else {
+      new DebtText(console).write(ledger);
+    }
+    return ExitCode.MET;
+  }
+
+  private Ledger ledger() throws BadInputException {
+    try {
+      Decision decision = Decision.read(file.toString(), InputFiles.decisionText(file));
+      Path workload = workload(decision);
+      String text = InputFiles.scenarioText(workload);
+      Scenario without = services.parser().parse(workload.toString(), text, model.value());
+      Scenario with =
+          services
+              .parser()
+              .parse(
+                  workload + " with the decision",
+                  decision.applyTo(workload.toString(), text),
+                  without.model());
+      return Ledger.of(
+          decision, without.duration(), tolls("without", without), tolls("with", with));
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
+    } finally {
+      console.clearLive();
+    }
+  }
+
+  /** A copy of a built-in decision still finds its scenario, as it does on a server. */
+  private Path workload(Decision decision) throws BadInputException {
+    String name = decision.scenario();
+    Path sibling = InputFiles.locate(file, BuiltIns.Kind.DECISION).resolveSibling(name);
+    if (Files.exists(sibling)) {
+      return sibling;
+    }
+    String builtIn = name.replaceFirst("^(.+)\\.yaml$", "debt/$1");
+    return BuiltIns.find(builtIn, List.of(BuiltIns.Kind.SCENARIO)).orElse(sibling);
+  }
+
+  private List<Toll> tolls(String side, Scenario scenario) throws BadInputException {
+    List<Toll> tolls = new ArrayList<>();
+    for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
+      console.live("%s the decision, seed %d of %s".formatted(side, seed, seeds.last()));
+      Tally tally = new Tally();
+      Report report = services.runner().run(RunRequest.of(scenario, seed), tally);
+      if (report.virtualNanos() < scenario.duration().toNanos()) {
+        throw new BadInputException(
+            ("%s the decision, seed %d stopped on an invariant violation at %s; list the "
+                    + "violation under expect in the scenario")
+                .formatted(side, seed, Words.clock(report.virtualNanos())));
+      }
+      tolls.add(tally.of(report));
+    }
+    return tolls;
+  }
+}

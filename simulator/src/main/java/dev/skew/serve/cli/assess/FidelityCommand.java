@@ -1,0 +1,117 @@
+package dev.skew.serve.cli.assess;
+
+import dev.skew.rehearse.fidelity.FidelityReport;
+import dev.skew.rehearse.fidelity.RecordingException;
+import dev.skew.rehearse.fidelity.RecordingFolder;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.StudyProgress;
+import dev.skew.serve.cli.console.TextOrJson;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Compares simulated clusters with recordings of real ones. */
+@Command(
+    name = "fidelity",
+    description = {
+      "Compare the simulation with measurements of a real etcd cluster.",
+      "",
+      "Repeats each recorded experiment with the cluster size, delay, packet loss "
+          + "and failure mode in its CSV file. Prints the sample count, p50, p90 and p99 "
+          + "of each metric, and the Kolmogorov-Smirnov distance with its p-value. Exits "
+          + "0 if the differences are consistent with sampling error and every checked "
+          + "behavior is reproduced."
+    })
+public final class FidelityCommand implements Callable<Integer> {
+
+  private static final int SEEDS_MAX = 10_000;
+  private static final int JOBS_MAX = 256;
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(paramLabel = "DIR", description = "Directory of recorded CSV files.")
+  private Path folder = Path.of("");
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      defaultValue = "20",
+      description = "Number of seeds per experiment (default: ${DEFAULT-VALUE}).")
+  private int seeds = 20;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Parallel experiments (default: number of CPUs).")
+  private @Nullable Integer jobs;
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  @Option(
+      names = "--only",
+      paramLabel = "TEXT",
+      description = "Run only experiments whose name contains TEXT.")
+  private @Nullable String only;
+
+  public FidelityCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    requireBetween("--seeds", seeds, SEEDS_MAX);
+    int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+    requireBetween("--jobs", threads, JOBS_MAX);
+    RecordingFolder recordings = read();
+
+    StudyProgress progress =
+        new StudyProgress(
+            console, recordings.experiments().size(), "experiment", services.wallNanos());
+    progress.show();
+    FidelityReport report = services.study().run(recordings, seeds, threads, progress::onDone);
+    console.clearLive();
+
+    String answer = format.isJson() ? report.toJson() : report.toText();
+    console.out().println(answer.strip());
+    console.out().flush();
+    return report.passes() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private RecordingFolder read() throws BadInputException {
+    RecordingFolder recordings;
+    try {
+      recordings = RecordingFolder.read(folder);
+    } catch (RecordingException e) {
+      throw new BadInputException(e.problems());
+    }
+    if (only == null) {
+      return recordings;
+    }
+    RecordingFolder some = recordings.only(only);
+    if (some.experiments().isEmpty()) {
+      List<String> names = recordings.experiments().stream().map(each -> each.name()).toList();
+      throw new BadInputException(
+          "--only: no experiment name contains '"
+              + only
+              + "'; available experiments:\n  "
+              + String.join("\n  ", names));
+    }
+    return some;
+  }
+
+  private static void requireBetween(String option, int value, int max) throws BadInputException {
+    if (value < 1 || value > max) {
+      throw new BadInputException(option + " must be between 1 and " + max + ", got " + value);
+    }
+  }
+}

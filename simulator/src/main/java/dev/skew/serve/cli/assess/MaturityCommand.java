@@ -1,0 +1,99 @@
+package dev.skew.serve.cli.assess;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.maturity.Answers;
+import dev.skew.rehearse.maturity.Maturity;
+import dev.skew.rehearse.maturity.MaturityJson;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.server.RemoteOptions;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Tells how ready a team is. */
+@Command(
+    name = "maturity",
+    description = {
+      "Score a team's readiness for timing and consistency failures.",
+      "",
+      "Scores 15 items from 0 to 5. A server uses runs from the last 30 days as "
+          + "evidence and falls back to the team's self-assessment. Without a server, "
+          + "only --answers is scored."
+    })
+public final class MaturityCommand implements Callable<Integer> {
+
+  private final Console console;
+
+  @Mixin private RemoteOptions remote = new RemoteOptions();
+
+  @Option(
+      names = "--answers",
+      paramLabel = "FILE",
+      description =
+          "Self-assessment with a score from 0 to 5 per item, such as 'playbooks: 3'. "
+              + "With --server, replaces the stored answers.")
+  private @Nullable Path answers;
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  public MaturityCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    JsonNode score = score();
+    if (format.isJson()) {
+      console.out().println(score);
+    } else {
+      new MaturityText(console).write(score);
+    }
+    console.out().flush();
+    return ExitCode.MET;
+  }
+
+  private JsonNode score() throws BadInputException {
+    Path file = answers;
+    if (file == null) {
+      return remote.openServer(System.getenv(), console).get("/api/maturity");
+    }
+    String text = InputFiles.answersText(file);
+    Answers read;
+    try {
+      read = Answers.read(file.toString(), text);
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+    }
+    return remote.isNamed()
+        ? remote.openServer(System.getenv(), console).put("/api/maturity/answers", text)
+        : json(Maturity.of(List.of(), read, Instant.EPOCH));
+  }
+
+  /** As a server would answer. */
+  private static JsonNode json(Maturity maturity) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    new JsonResults(new PrintStream(out, false, StandardCharsets.UTF_8), "")
+        .line(json -> MaturityJson.write(json, maturity));
+    try {
+      return new ObjectMapper().readTree(out.toString(StandardCharsets.UTF_8));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package dev.skew.serve.cli.console;
+
+import java.util.List;
+
+/** What the user gave cannot be used; each problem says where, what, and what would be right. */
+public final class BadInputException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  private final transient List<String> problems;
+
+  public BadInputException(String problem) {
+    this(List.of(problem));
+  }
+
+  public BadInputException(List<String> problems) {
+    super(String.join("\n", problems));
+    this.problems = List.copyOf(problems);
+  }
+
+  public List<String> problems() {
+    return problems;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.skew.serve.cli.console;
+
+import dev.skew.observe.dashboard.DashboardText;
+import dev.skew.observe.dashboard.Severity;
+import dev.skew.serve.cli.console.Console.Paint;
+
+/** Dashboards in the colours of a terminal that has some. */
+public record ConsoleInk(Console console) implements DashboardText.Ink {
+
+  @Override
+  public String title(String text) {
+    return console.paint(Paint.STRONG, text);
+  }
+
+  @Override
+  public String remark(String text) {
+    return console.paint(Paint.FAINT, text);
+  }
+
+  @Override
+  public String severity(Severity severity, String text) {
+    return console.paint(paint(severity), text);
+  }
+
+  private static Paint paint(Severity severity) {
+    return switch (severity) {
+      case NONE -> Paint.FAINT;
+      case OK -> Paint.GOOD;
+      case WARN, ALERT -> Paint.BAD;
+      case PAGE -> Paint.WORST;
+    };
+  }
+}

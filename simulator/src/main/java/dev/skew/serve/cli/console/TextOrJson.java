@@ -1,0 +1,23 @@
+package dev.skew.serve.cli.console;
+
+import picocli.CommandLine.Option;
+
+/** For whom a command writes: for people, or for their programs. */
+public final class TextOrJson {
+
+  private enum Format {
+    TEXT,
+    JSON
+  }
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "Output format: text or json (default: ${DEFAULT-VALUE}).")
+  private Format format = Format.TEXT;
+
+  public boolean isJson() {
+    return format == Format.JSON;
+  }
+}

@@ -1,0 +1,295 @@
+package dev.skew.serve.cli.console;
+
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.report.ReportText;
+import dev.skew.serve.result.FinishedRun;
+import dev.skew.serve.result.JsonNumbers;
+import dev.skew.serve.result.Results;
+import dev.skew.serve.result.SweepSummary;
+import dev.skew.serve.result.Words;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Results for people: the history first, then what was expected of it, the verdict last. */
+public final class TextResults implements Results {
+
+  private static final String SEVERITY = "severity";
+
+  private final Console console;
+  private final PrintStream out;
+  private final String replayCommand;
+
+  /**
+   * Writes to {@code console}.
+   *
+   * @param replayCommand runs one seed of a sweep again, when the seed is put behind it
+   */
+  public TextResults(Console console, String replayCommand) {
+    this.console = console;
+    this.out = console.out();
+    this.replayCommand = replayCommand;
+  }
+
+  @Override
+  public void single(FinishedRun run) {
+    Report report = run.report();
+    out.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
+    timeline(report.timeline());
+    alerts(run.alerts());
+    violations(report);
+    expectations("Expectations", report.expectations());
+    measures(ReportText.measures(report));
+    criteria(report.criteria());
+    verdict(run);
+    out.flush();
+  }
+
+  @Override
+  public void ofSweep(FinishedRun run) {
+    Report report = run.report();
+    console.clearLive();
+    out.printf(
+        "seed %-6d %s  trace hash %s%s%n",
+        report.seed(), verdictWord(report), report.traceHash(), ReportText.reasons(report));
+    out.flush();
+  }
+
+  @Override
+  public void summary(SweepSummary summary) {
+    console.clearLive();
+    summary
+        .firstFailingSeed()
+        .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
+    out.println();
+    if (!summary.isWhole()) {
+      out.printf(
+          Locale.ROOT,
+          "Stopped early: %,d of %,d runs completed.%n",
+          summary.runs(),
+          summary.asked());
+    }
+    out.printf(
+        Locale.ROOT,
+        "%s: %,d passed, %,d failed.%n",
+        Words.count(summary.runs(), "run"),
+        summary.passed(),
+        summary.failed());
+    summary
+        .metInSome()
+        .forEach(
+            (what, met) ->
+                out.printf(
+                    "  %s in %s: %s%n",
+                    met > 0
+                        ? console.paint(Paint.GOOD, "met    ")
+                        : console.paint(Paint.BAD, "not met"),
+                    Words.count(met, "run"),
+                    what));
+    for (SweepSummary.Judged criterion : summary.criteria()) {
+      out.printf(
+          Locale.ROOT,
+          "  %s: met in %,d, not met in %,d, not applicable in %,d%n",
+          criterion.title(),
+          criterion.count(Judgement.MET),
+          criterion.count(Judgement.NOT_MET),
+          criterion.count(Judgement.NOT_APPLICABLE));
+    }
+    summary
+        .firstFailingSeed()
+        .ifPresent(
+            seed ->
+                out.printf(
+                    "The smallest failing seed is %d. To reproduce it:%n  %s %d%n",
+                    seed, replayCommand, seed));
+    out.flush();
+  }
+
+  private void timeline(List<TimelineEntry> timeline) {
+    if (timeline.isEmpty()) {
+      return;
+    }
+    out.println();
+    out.println("Timeline");
+    timeline.forEach(this::timelineLine);
+  }
+
+  private void timelineLine(TimelineEntry entry) {
+    out.printf(
+        "  %11s  %s%n",
+        Words.clock(entry.atNanos()),
+        switch (entry.level()) {
+          case NOTE -> "  " + entry.text();
+          case FAULT -> console.paint(Paint.BAD, "! " + entry.text());
+          case HEAL -> console.paint(Paint.GOOD, "+ " + entry.text());
+          case VIOLATION -> console.paint(Paint.WORST, "X " + entry.text());
+        });
+  }
+
+  public void alerts(AlertHistory alerts) {
+    if (alerts.episodes().isEmpty()) {
+      return;
+    }
+    out.println();
+    out.printf("Alerts%n  %11s %11s %11s%n", "pending", "firing", "ended");
+    for (AlertEpisode each : alerts.episodes()) {
+      OptionalLong fired = each.firedAtMillis();
+      out.printf(
+          "  %11s %11s %11s  %-5s %s%s%n",
+          Words.clock(alerts.nanosAt(each.activeAtMillis())),
+          clock(alerts, fired),
+          clock(alerts, each.endedAtMillis()),
+          each.labels().get(SEVERITY),
+          console.paint(fired.isPresent() ? Paint.BAD : Paint.FAINT, each.alertName()),
+          about(each.labels()));
+    }
+    pages(alerts);
+  }
+
+  private void pages(AlertHistory alerts) {
+    List<Page> pages = alerts.pages().stream().filter(Page::isFiring).toList();
+    if (!pages.isEmpty()) {
+      out.println();
+      out.println("Notifications");
+      pages.forEach(page -> page(alerts, page));
+    }
+  }
+
+  private void page(AlertHistory alerts, Page page) {
+    Set<String> names = new TreeSet<>();
+    page.alerts().forEach(each -> names.add(each.labels().get(AlertTransition.ALERT_NAME)));
+    out.printf(
+        "  %11s  %s notified of %s%n",
+        Words.clock(alerts.nanosAt(page.atMillis())),
+        console.paint(Paint.STRONG, page.receiver()),
+        String.join(", ", names));
+  }
+
+  /** What tells it from others of its name: not whom it is for. */
+  private static String about(Labels labels) {
+    String about =
+        labels.without(Set.of(AlertTransition.ALERT_NAME, SEVERITY, "team", "region")).toString();
+    return about.equals("{}") ? "" : about;
+  }
+
+  private static String clock(AlertHistory alerts, OptionalLong millis) {
+    return millis.isPresent() ? Words.clock(alerts.nanosAt(millis.getAsLong())) : "-";
+  }
+
+  private void violations(Report report) {
+    List<ViolationReport> violations = report.violations();
+    if (violations.isEmpty()) {
+      return;
+    }
+    out.println();
+    boolean isCut = violations.size() < report.violationCount();
+    String part = ", the first " + violations.size() + " of " + report.violationCount();
+    out.println("Violations" + (isCut ? part : ""));
+    for (ViolationReport violation : violations) {
+      out.printf(
+          "  %11s  %s: %s%n",
+          Words.clock(violation.atNanos()),
+          console.paint(Paint.WORST, violation.invariant()),
+          violation.detail().replace("\n", "\n               "));
+      for (String event : violation.lastEvents()) {
+        out.println("               " + console.paint(Paint.FAINT, event));
+      }
+    }
+  }
+
+  private void expectations(String heading, List<ExpectationResult> expectations) {
+    if (expectations.isEmpty()) {
+      return;
+    }
+    out.println();
+    out.println(heading);
+    for (ExpectationResult expectation : expectations) {
+      out.println("  " + metWord(expectation) + "  " + expectation.what());
+      if (!expectation.detail().isEmpty()) {
+        out.println("           " + console.paint(Paint.FAINT, expectation.reason()));
+      }
+    }
+  }
+
+  private void criteria(List<Criterion> criteria) {
+    if (criteria.isEmpty()) {
+      return;
+    }
+    out.println();
+    out.println("Success criteria");
+    int width = criteria.stream().mapToInt(each -> each.title().length()).max().orElse(0);
+    for (Criterion criterion : criteria) {
+      out.printf(
+          "  %s  %-" + width + "s  %s%n",
+          status(
+              ReportText.status(criterion),
+              criterion.judgement() == Judgement.MET,
+              criterion.judgement() == Judgement.NOT_MET),
+          criterion.title(),
+          criterion.detail());
+    }
+  }
+
+  private void measures(Map<String, String> measures) {
+    if (measures.isEmpty()) {
+      return;
+    }
+    out.println();
+    out.println("Measurements (whole run, all workloads)");
+    int width = measures.keySet().stream().mapToInt(String::length).max().orElse(0);
+    measures.forEach((name, value) -> out.printf("  %-" + width + "s  %s%n", name, value));
+    if (measures.keySet().stream().anyMatch(name -> name.endsWith("-violations"))) {
+      out.println("  Violation counts include systems and guarantees that no expectation covers.");
+    }
+  }
+
+  private void verdict(FinishedRun run) {
+    Report report = run.report();
+    double virtualSeconds = report.virtualNanos() / 1e9;
+    double wallSeconds = Math.max(run.wallNanos() / 1e9, 1e-9);
+    out.println();
+    out.println(verdictWord(report) + ReportText.reasons(report));
+    out.printf("seed %d, trace hash %s%n", report.seed(), report.traceHash());
+    out.printf(
+        Locale.ROOT,
+        "%s s of virtual time in %.2f s, %,.0fx real time; %s%n",
+        JsonNumbers.roundedSeconds(report.virtualNanos()).toPlainString(),
+        wallSeconds,
+        virtualSeconds / wallSeconds,
+        Words.count(report.events(), "event"));
+  }
+
+  private String metWord(ExpectationResult expectation) {
+    return status(
+        ReportText.status(expectation),
+        expectation.met() && expectation.scope() != Scope.NO_SEED,
+        expectation.failsTheRun());
+  }
+
+  private String status(String word, boolean isGood, boolean isBad) {
+    return console.paint(
+        isGood ? Paint.GOOD : isBad ? Paint.BAD : Paint.FAINT, "%-7s".formatted(word));
+  }
+
+  private String verdictWord(Report report) {
+    return console.paint(
+        report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
+        ReportText.verdict(report));
+  }
+}

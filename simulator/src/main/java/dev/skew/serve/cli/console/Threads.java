@@ -1,0 +1,55 @@
+package dev.skew.serve.cli.console;
+
+import dev.skew.rehearse.search.Crew;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+
+/** Several runs of a search at a time. */
+public final class Threads implements Crew, AutoCloseable {
+
+  private final ExecutorService threads;
+
+  public Threads(int count) {
+    threads =
+        Executors.newFixedThreadPool(
+            count,
+            task -> {
+              Thread thread = new Thread(task, "search");
+              thread.setDaemon(true);
+              return thread;
+            });
+  }
+
+  @Override
+  public <T> List<T> all(List<Supplier<T>> work) {
+    List<Future<T>> pending = new ArrayList<>();
+    work.forEach(each -> pending.add(threads.submit(each::get)));
+    List<T> results = new ArrayList<>();
+    for (Future<T> each : pending) {
+      results.add(result(each));
+    }
+    return results;
+  }
+
+  private static <T> T result(Future<T> pending) {
+    try {
+      return pending.get();
+    } catch (ExecutionException e) {
+      throw new CompletionException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CompletionException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,47 @@
+package dev.skew.serve.cli.console;
+
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** A virtual instant as the user named it, counted from the start of a run. */
+public record Until(Duration sinceStart) {
+
+  public long nanos() {
+    return sinceStart.toNanos();
+  }
+
+  /**
+   * Refuses an instant at which the scenario does not run, in the name of the option that gave it.
+   */
+  public void requireWithin(Duration duration, String option) throws BadInputException {
+    if (sinceStart.isZero() || sinceStart.compareTo(duration) > 0) {
+      throw new BadInputException(
+          option
+              + " must be greater than 0s and at most "
+              + Quantities.duration(duration)
+              + " (the scenario duration), got "
+              + this);
+    }
+  }
+
+  /** As it can be typed. */
+  @Override
+  public String toString() {
+    return Quantities.duration(sinceStart);
+  }
+
+  /** Reads {@code 90s} or {@code 1h30m}. */
+  public static final class Converter implements ITypeConverter<Until> {
+
+    @Override
+    public Until convert(String text) {
+      try {
+        return new Until(Quantities.duration(text));
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    }
+  }
+}

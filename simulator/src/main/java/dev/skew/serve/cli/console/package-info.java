@@ -1,0 +1,5 @@
+/** What all commands share: the console, exit codes, output formats and progress lines. */
+@NullMarked
+package dev.skew.serve.cli.console;
+
+import org.jspecify.annotations.NullMarked;

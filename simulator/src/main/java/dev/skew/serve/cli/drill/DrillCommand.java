@@ -1,0 +1,212 @@
+package dev.skew.serve.cli.drill;
+
+import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.rehearse.drill.DrillSyntaxException;
+import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.rehearse.incident.TimelineJson;
+import dev.skew.rehearse.review.Review;
+import dev.skew.rehearse.review.ReviewJson;
+import dev.skew.rehearse.review.ReviewMarkdown;
+import dev.skew.rehearse.review.ReviewPage;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.RunProgress;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RecordingFile;
+import dev.skew.serve.cli.input.ScenarioFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lives through a drill in which everything that is said and done was written down beforehand. */
+@Command(
+    name = "drill",
+    description = {
+      "Run an on-call drill and score detection, resolution and data loss.",
+      "",
+      "A script supplies diagnoses (claims) and operator actions, one per line, such"
+          + " as '2m10s claim partition etcd-3,etcd-4' or '3m ssh store-1 sudo systemctl"
+          + " restart ntp'. Exits with 0 if the drill earns a medal. See docs/drills.md for"
+          + " claims, hints and scoring.",
+      "",
+      "With --server, SCENARIO starts a live drill. Trainees use --claim and --hint."
+          + " With none of the three, the command prints the current score (requires the"
+          + " trainer token)."
+    })
+public final class DrillCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "SCENARIO",
+      arity = "0..1",
+      description = "Scenario file or built-in name.")
+  private @Nullable Path scenario;
+
+  @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--recording",
+      paramLabel = "FILE",
+      description = "Use a recording from run --record instead of a scenario.")
+  private @Nullable Path recording;
+
+  @Option(
+      names = "--script",
+      paramLabel = "FILE",
+      description = "Drill script file or built-in name (default: no claims or actions).")
+  private @Nullable Path script;
+
+  @Mixin private ModelOption model = new ModelOption();
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "Write a debrief with the scorecard, timeline and impact of each action to a"
+              + " .html, .md or .json file. A .jsonl file contains only the timeline, for skew"
+              + " import.")
+  private @Nullable Path review;
+
+  @Mixin private RemoteDrill remote = new RemoteDrill();
+
+  public DrillCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    Path reviewFile = review;
+    if (reviewFile != null && !reviewFile.toString().matches(".*\\.(html|md|jsonl?)")) {
+      throw new BadInputException(
+          "--report must end in .html, .md, .json or .jsonl, got " + reviewFile);
+    }
+    if (remote.isNamed()) {
+      if (recording != null || script != null) {
+        throw new BadInputException("--recording and --script cannot be used with a live drill");
+      }
+      if (scenario != null) {
+        return remote.begin(console, scenario, seed == null ? 1 : seed, model.value(), options);
+      }
+      model.requireAbsent();
+      options.requireAbsentForSandbox();
+      return remote.takePart(console, format.isJson(), reviewFile);
+    }
+    InputRun input = options.apply(input(), console);
+    AlertingConfig alerting = options.alerting(input, console);
+    RunRequest base = input.request();
+    DrillScript playbook = playbook(base.scenario());
+    RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
+    RunListener listener = playbook.typed().isEmpty() ? input.comparing(base, progress) : progress;
+    PlayedDrill drill = PlayedDrill.of(base, playbook, alerting, listener);
+    console.clearLive();
+    boolean diverged = input.reportDivergence(services, console);
+    Report report = drill.report();
+    Score score = drill.score();
+    if (format.isJson()) {
+      new JsonResults(console.out(), "")
+          .line(
+              json -> {
+                json.writeStringField("scenario", report.scenario());
+                json.writeNumberField("seed", report.seed());
+                json.writeStringField("traceHash", report.traceHash());
+                ScoreJson.write(json, score);
+              });
+    } else {
+      new DrillText(console).write(drill, score);
+    }
+    if (reviewFile != null) {
+      write(drill, alerting, reviewFile);
+    } else if (options.customizesAlerting(input)) {
+      console
+          .err()
+          .println("note: alerts and notifications are listed in the debrief; add --report FILE");
+    }
+    return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  private void write(PlayedDrill drill, AlertingConfig alerting, Path file)
+      throws BadInputException {
+    boolean tellsWorths = !file.toString().endsWith(".jsonl");
+    Review written =
+        Review.of(services.runner(), drill.request(), drill.log(), alerting, tellsWorths);
+    try {
+      Files.writeString(file, text(file, written));
+    } catch (IOException e) {
+      throw new BadInputException(file + ": cannot be written: " + InputFiles.reason(file, e));
+    }
+    if (!format.isJson()) {
+      console.out().println("report written to " + file);
+    }
+  }
+
+  private static String text(Path file, Review written) {
+    String name = file.toString();
+    if (name.endsWith(".jsonl")) {
+      return TimelineJson.of(written);
+    }
+    if (name.endsWith(".json")) {
+      return ReviewJson.of(written);
+    }
+    return name.endsWith(".html") ? ReviewPage.of(written) : ReviewMarkdown.of(written);
+  }
+
+  private InputRun input() throws BadInputException {
+    if ((scenario == null) == (recording == null)) {
+      throw new BadInputException("specify either SCENARIO or --recording FILE");
+    }
+    if (scenario != null) {
+      return new InputRun(
+          RunRequest.of(
+              ScenarioFile.read(scenario, services.parser(), model.value()).scenario(),
+              seed == null ? 1 : seed));
+    }
+    if (seed != null) {
+      throw new BadInputException(
+          "--seed cannot be used with --recording, which includes its seed");
+    }
+    model.requireAbsent();
+    return RecordingFile.read(Objects.requireNonNull(recording)).open(services, console);
+  }
+
+  private DrillScript playbook(Scenario played) throws BadInputException {
+    Path file = script;
+    if (file == null) {
+      return DrillScript.IDLE;
+    }
+    try {
+      return DrillScript.read(file.toString(), InputFiles.scriptText(file), played);
+    } catch (DrillSyntaxException e) {
+      throw new BadInputException(e.problems());
+    }
+  }
+}

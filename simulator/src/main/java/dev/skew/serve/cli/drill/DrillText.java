@@ -1,0 +1,87 @@
+package dev.skew.serve.cli.drill;
+
+import dev.skew.rehearse.drill.Hints.Hint;
+import dev.skew.rehearse.drill.Mark;
+import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.result.Words;
+import java.io.PrintStream;
+import java.util.List;
+
+/** A drill's score as people read it. */
+final class DrillText {
+
+  private final Console console;
+  private final PrintStream out;
+
+  DrillText(Console console) {
+    this.console = console;
+    this.out = console.out();
+  }
+
+  void write(PlayedDrill drill, Score score) {
+    Report report = drill.report();
+    for (Score.OfFault each : score.faults()) {
+      out.printf("%10s  %s%n", Words.clock(each.fault().beganNanos()), each.fault().what().label());
+      String nodes = String.join(", ", each.fault().nodes());
+      out.println(
+          "            " + each.fault().command() + (nodes.isEmpty() ? "" : "  [" + nodes + "]"));
+      mark("detection", each.detection());
+      mark("resolution", each.resolution());
+      out.println();
+    }
+    score.calm().ifPresent(mark -> mark("diagnosis", mark));
+    score.dataLoss().ifPresent(mark -> mark("data loss", mark));
+    if (!score.claims().isEmpty() || !score.hints().isEmpty()) {
+      out.println();
+      out.println("Claims and hints");
+    }
+    for (Score.Judged each : score.claims()) {
+      out.printf(
+          "%10s  %-9s  %s: %s%n",
+          Words.clock(each.claim().atNanos()),
+          each.isRight() ? "correct" : "incorrect",
+          each.claim().who(),
+          each.claim().line());
+    }
+    for (Hint hint : score.hints()) {
+      out.printf(
+          "%10s  hint       %s: %s%n",
+          Words.clock(hint.asked().atNanos()), hint.asked().who(), hint.text());
+    }
+    failures(drill);
+    out.println();
+    out.println(painted(score.medal(), score.medal().label()));
+    out.printf(
+        "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());
+    out.flush();
+  }
+
+  /** Who wrote a script wants to know which of its lines did nothing. */
+  private void failures(PlayedDrill drill) {
+    List<PlayedDrill.Answer> failed =
+        drill.answers().stream().filter(each -> each.answer().exitCode() != 0).toList();
+    if (!failed.isEmpty()) {
+      out.println();
+      out.println("Failed commands");
+    }
+    for (PlayedDrill.Answer each : failed) {
+      out.printf("%10s  %s%n", Words.clock(each.typed().atNanos()), each.typed().line());
+      each.answer().text().lines().limit(3).forEach(line -> out.println("            " + line));
+    }
+  }
+
+  private void mark(String what, Mark mark) {
+    out.printf(
+        "  %s  %-10s  %s%n",
+        painted(mark.medal(), "%-6s".formatted(mark.medal().label())), what, mark.evidence());
+  }
+
+  private String painted(Medal medal, String text) {
+    return console.paint(medal == Medal.FAIL ? Paint.BAD : Paint.GOOD, text);
+  }
+}

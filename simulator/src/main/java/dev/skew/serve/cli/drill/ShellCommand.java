@@ -1,0 +1,211 @@
+package dev.skew.serve.cli.drill;
+
+import dev.skew.rehearse.shell.Desk;
+import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.RunProgress;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RunSource;
+import dev.skew.serve.cli.input.RunbookFiles;
+import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.world.fault.Quantities;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Sits down at a run as somebody on call does. */
+@Command(
+    name = "shell",
+    description = {
+      "Open an on-call shell with simulated etcdctl, kubectl, ntpq and more.",
+      "",
+      "Runs the scenario up to --at and pauses between commands. Commands are read"
+          + " from standard input or -c; nothing is executed on your machine. Type 'help'"
+          + " to list the tools, or see docs/shell.md.",
+      "",
+      "With --server, the shell connects to a sandbox, whose trainer controls virtual"
+          + " time. In a drill, it also accepts 'claim CLASS NODES' and 'hint'."
+    })
+public final class ShellCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Mixin private RunSource source = new RunSource();
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private RemoteOptions remote = new RemoteOptions();
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      converter = Until.Converter.class,
+      description = "Virtual time at which the shell opens, such as 90s or 5m (default: 1m).")
+  private Until at = new Until(Duration.ofMinutes(1));
+
+  @Option(
+      names = "--runbook",
+      paramLabel = "FILE",
+      description = "Load a runbook in addition to the built-in ones (repeatable).")
+  private List<Path> runbooks = List.of();
+
+  @Option(
+      names = "-c",
+      paramLabel = "COMMAND",
+      description = "Run this command instead of reading standard input.")
+  private @Nullable String line;
+
+  /** Where lines are typed. */
+  interface Keyboard {
+
+    /** What stands before the cursor. */
+    String prompt();
+
+    /** Whether the session is over. */
+    boolean isLeft();
+
+    ShellAnswer type(String line);
+  }
+
+  private record AtDesk(Desk desk) implements Keyboard {
+
+    @Override
+    public String prompt() {
+      return desk.shell().prompt();
+    }
+
+    @Override
+    public boolean isLeft() {
+      return desk.shell().isLeft();
+    }
+
+    @Override
+    public ShellAnswer type(String line) {
+      return desk.type(line);
+    }
+  }
+
+  /** Tracks how far a session has advanced the run. */
+  private static final class LastCheckpoint implements RunListener {
+
+    private long atNanos;
+
+    @Override
+    public void onCheckpoint(Checkpoint checkpoint) {
+      atNanos = checkpoint.atNanos();
+    }
+  }
+
+  public ShellCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException, IOException {
+    if (remote.isNamed()) {
+      source.requireNoModel();
+      options.requireAbsentForSandbox();
+      return sitDown(
+          new RemoteShell(remote.open(System.getenv(), console)),
+          "Type 'help' for commands or 'exit' to quit.\n");
+    }
+    InputRun input = options.apply(source.open(services, console), console);
+    RunRequest request = input.request();
+    at.requireWithin(request.scenario().duration(), "--at");
+    RunProgress progress = new RunProgress(console, at.nanos(), services.wallNanos());
+    InputRun past = input.until(OptionalLong.of(Math.min(at.nanos(), input.endNanos())));
+    LastCheckpoint last = new LastCheckpoint();
+    RunListener listener = past.comparing(past.request(), new Listeners(List.of(progress, last)));
+    try (Desk desk =
+        new Desk(
+            request,
+            at.nanos(),
+            RunbookFiles.read(runbooks),
+            options.alerting(input, console),
+            listener)) {
+      console.clearLive();
+      boolean diverged = past.reportDivergence(services, console);
+      String when = Quantities.duration(at.sinceStart());
+      int exitCode =
+          sitDown(
+              new AtDesk(desk),
+              "Paused at " + when + ". Type 'help' for commands or 'exit' to quit.\n");
+      if (!diverged && last.atNanos > past.endNanos()) {
+        // Typed commands may have changed the run, so the time since --at needs its own replay.
+        diverged = input.until(OptionalLong.of(last.atNanos)).reportDivergence(services, console);
+      }
+      return diverged ? ExitCode.FAILED : exitCode;
+    }
+  }
+
+  private int sitDown(Keyboard keyboard, String greeting) throws IOException, BadInputException {
+    int exitCode = line == null ? converse(keyboard, greeting) : answer(keyboard, line);
+    return exitCode == 0 ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private int converse(Keyboard keyboard, String greeting) throws IOException, BadInputException {
+    TypedLines lines = new TypedLines(console.in());
+    prompt(greeting);
+    String typed = read(lines, keyboard.prompt());
+    if (typed == null) {
+      return answer(keyboard, "help"); // whoever types nothing may not know what there is
+    }
+    int exitCode = 0;
+    while (typed != null) {
+      exitCode = answer(keyboard, typed);
+      typed = keyboard.isLeft() ? null : read(lines, keyboard.prompt());
+    }
+    return exitCode;
+  }
+
+  /** A line with those in which it goes on, or null at the end. */
+  private @Nullable String read(TypedLines lines, String prompt)
+      throws IOException, BadInputException {
+    prompt(prompt);
+    String typed = lines.next();
+    while (typed != null && Shell.isUnfinished(typed)) {
+      prompt("> ");
+      String more = lines.next();
+      if (more == null) {
+        return typed;
+      }
+      typed += "\n" + more;
+    }
+    return typed;
+  }
+
+  /** On standard error, as other shells do it, so that it does not get into what is piped on. */
+  private void prompt(String text) {
+    if (console.isTyped()) {
+      console.err().print(text);
+      console.err().flush();
+    }
+  }
+
+  private int answer(Keyboard keyboard, String typed) {
+    ShellAnswer answer = keyboard.type(typed);
+    console.err().print(answer.err());
+    console.err().flush();
+    console.out().print(answer.out());
+    console.out().flush();
+    return answer.exitCode();
+  }
+}

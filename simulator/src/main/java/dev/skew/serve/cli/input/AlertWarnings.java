@@ -1,0 +1,72 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.rehearse.simulation.AlertAudit;
+import dev.skew.rehearse.simulation.AlertDelivery;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RuleErrors;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.result.Words;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Warns of untested rules and undelivered pages, whether or not an expectation names them. */
+public final class AlertWarnings implements RunListener {
+
+  private static final int MAX_RULES_SHOWN = 10;
+
+  private final Monitoring monitoring;
+  private final AlertingConfig config;
+  private final RuleErrors errors;
+  private final boolean hasUserRules;
+
+  AlertWarnings(Monitoring monitoring, AlertingConfig config, boolean hasUserRules) {
+    this.monitoring = monitoring;
+    this.config = config;
+    this.errors = new RuleErrors(monitoring);
+    this.hasUserRules = hasUserRules;
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster cluster) {
+    return List.of(errors);
+  }
+
+  public void print(Console console, long endNanos) {
+    AlertAudit audit = new AlertAudit(monitoring, config, errors, endNanos);
+    Set<String> warnings = new LinkedHashSet<>(hasUserRules ? ofRules(audit) : List.of());
+    audit.deliveries().stream()
+        .filter(AlertDelivery::isBlocked)
+        .forEach(each -> warnings.add(each.message()));
+    warnings.addAll(audit.routingWarnings());
+    warnings.forEach(warning -> console.err().println("warning: " + warning));
+    console.err().flush();
+  }
+
+  private List<String> ofRules(AlertAudit audit) {
+    if (config.alerts().isEmpty()) {
+      return List.of("--rules has no alerting rules");
+    }
+    List<String> all =
+        config.alerts().stream()
+            .flatMap(
+                rule ->
+                    audit
+                        .untested(rule)
+                        .map(why -> rule.name() + " was not tested: " + why)
+                        .stream())
+            .distinct()
+            .toList();
+    List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), MAX_RULES_SHOWN)));
+    if (all.size() > shown.size()) {
+      shown.add(
+          Words.count(all.size() - shown.size(), "more alert") + " not tested; see skew check");
+    }
+    return shown;
+  }
+}

@@ -1,0 +1,84 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.RuleDocument;
+import dev.skew.observe.pager.Routing;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What a YAML file is about, which its outermost keys tell. */
+public enum FileKind {
+  SCENARIO,
+  /** Alerting and recording rules, as Prometheus has them. */
+  RULES,
+  /** What promtool runs. */
+  RULE_TESTS,
+  /** An Alertmanager's configuration. */
+  ROUTING,
+  /** A monitoring profile. */
+  PROFILE,
+  /** What the truth debt ledger prices. */
+  DECISION,
+  /** What to do when something has gone wrong. */
+  RUNBOOK;
+
+  private static final Pattern KEY = Pattern.compile("^(\\w+) *:", Pattern.MULTILINE);
+  private static final Set<String> SCENARIO_KEYS = Set.of("topology", "timeline", "expect");
+  private static final Set<String> PROMETHEUS_KEYS = Set.of("global", "scrape_configs", "alerting");
+  private static final Set<String> PROFILE_KEYS =
+      Set.of(
+          "extends",
+          "promql_mode",
+          "scrape_interval",
+          "scrape_timeout",
+          "evaluation_interval",
+          "labels",
+          "relabel_configs",
+          "metric_relabel_configs",
+          "jobs");
+
+  /** A file that is none of the others is a scenario, whose reader says what it lacks. */
+  public static FileKind of(String text) {
+    Problems problems = new Problems("");
+    List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
+    Set<String> keys = new HashSet<>();
+    documents.forEach(document -> keys.addAll(document.peekEntries().keySet()));
+    if (problems.count() > 0) {
+      KEY.matcher(text).results().forEach(key -> keys.add(key.group(1)));
+    } else if (keys.isEmpty() && documents.stream().allMatch(YamlValue::isMap)) {
+      return RULES; // generators write an empty file when there are no rules
+    }
+    if (documents.stream().anyMatch(document -> !RuleDocument.in(document).isEmpty())
+        || (problems.count() > 0 && RuleDocument.resemblesRules(text))) {
+      return RULES;
+    }
+    return byKeys(keys, text);
+  }
+
+  private static FileKind byKeys(Set<String> keys, String text) {
+    if ((keys.contains("rule_files") && Collections.disjoint(keys, PROMETHEUS_KEYS))
+        || (keys.contains("tests") && text.contains("promql_expr_test"))) {
+      return RULE_TESTS;
+    }
+    if (keys.contains("decision")) {
+      return DECISION;
+    }
+    if (keys.contains("runbook")) {
+      return RUNBOOK;
+    }
+    if (!Collections.disjoint(keys, SCENARIO_KEYS)) {
+      return SCENARIO;
+    }
+    if (keys.contains("receivers") || Routing.isConfiguration(text)) {
+      return ROUTING;
+    }
+    // Other tools also use jobs and labels, so most keys must match, allowing for typos.
+    long matching = keys.stream().filter(key -> Nearest.of(key, PROFILE_KEYS).isPresent()).count();
+    return 2 * matching > keys.size() ? PROFILE : SCENARIO;
+  }
+}

@@ -1,0 +1,131 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.serve.cli.console.BadInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads what users name, and says in their words why it cannot be read. */
+public final class InputFiles {
+
+  /** What is written by hand has a hundredth of this. */
+  public static final int TEXT_BYTES_MAX = 1024 * 1024;
+
+  private InputFiles() {}
+
+  /**
+   * Resolves an argument to the user's file, or else to the built-in file of that name. Names have
+   * no extension, so a built-in never stands in for a missing file such as {@code rules.yml}.
+   */
+  public static Path locate(Path argument, BuiltIns.Kind... accepted) throws BadInputException {
+    if (!Files.notExists(argument) && !Files.isDirectory(argument)) {
+      return argument;
+    }
+    List<BuiltIns.Kind> kinds = List.of(accepted);
+    String name = argument.toString();
+    Path local = Path.of("scenarios").resolve(name + ".yaml");
+    if (kinds.contains(BuiltIns.Kind.SCENARIO) && Files.exists(local)) {
+      return local;
+    }
+    Optional<Path> builtIn = BuiltIns.find(name, kinds);
+    if (builtIn.isPresent() || Files.isDirectory(argument)) {
+      return builtIn.orElse(argument);
+    }
+    boolean isName = !name.contains(".") && !argument.isAbsolute();
+    String hint =
+        BuiltIns.suggest(name, kinds)
+            .map(nearest -> "; did you mean the built-in " + nearest + "?")
+            .orElse(isName ? "; see skew list" : "");
+    throw new BadInputException(name + ": no such file" + (isName ? " or built-in" : "") + hint);
+  }
+
+  public static String scenarioText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.SCENARIO), "a scenario");
+  }
+
+  public static String decisionText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.DECISION), "a decision");
+  }
+
+  public static String answersText(Path file) throws BadInputException {
+    return text(file, "a list of answers");
+  }
+
+  static String runbookText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.RUNBOOK), "a runbook");
+  }
+
+  public static String scriptText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.SCRIPT), "a script");
+  }
+
+  public static String timelineText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.TIMELINE), "a timeline");
+  }
+
+  public static String ruleText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.RULES), "a rule file", YamlTree.MAX_STREAM_CHARACTERS);
+  }
+
+  static String profileText(Path file) throws BadInputException {
+    return text(locate(file, BuiltIns.Kind.PROFILE), "a monitoring profile");
+  }
+
+  static String routingText(Path file) throws BadInputException {
+    return text(file, "a configuration", YamlTree.MAX_STREAM_CHARACTERS);
+  }
+
+  public static String expressionsText(Path file) throws BadInputException {
+    return text(file, "a list of expressions");
+  }
+
+  public static String text(Path file, String what) throws BadInputException {
+    return text(file, what, TEXT_BYTES_MAX);
+  }
+
+  /** A file of any kind. Its reader may have a lower limit. */
+  public static String anyText(Path file) throws BadInputException {
+    return text(
+        locate(file, BuiltIns.Kind.values()), "an input file", YamlTree.MAX_STREAM_CHARACTERS);
+  }
+
+  private static String text(Path file, String what, int maxBytes) throws BadInputException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(maxBytes + 1);
+      if (bytes.length > maxBytes) {
+        throw new BadInputException(
+            file + ": exceeds the size limit for " + what + " (" + maxBytes + " bytes)");
+      }
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw new BadInputException(file + ": not UTF-8 text; save the file as UTF-8");
+    } catch (IOException e) {
+      throw new BadInputException(file + ": " + reason(file, e));
+    }
+  }
+
+  /** Why a file could not be opened, in few words. */
+  public static String reason(Path file, IOException e) {
+    if (e instanceof NoSuchFileException) {
+      return "no such file";
+    }
+    if (Files.isDirectory(file)) {
+      return "is a directory; expected a file";
+    }
+    if (Files.exists(file) && !Files.isReadable(file)) {
+      return "permission denied";
+    }
+    String message = e.getMessage();
+    return message == null || message.equals(file.toString())
+        ? "cannot be opened (" + e.getClass().getSimpleName() + ")"
+        : message;
+  }
+}

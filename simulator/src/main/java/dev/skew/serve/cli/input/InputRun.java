@@ -1,0 +1,146 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.ReplayComparison;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.RunProgress;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.result.DivergenceText;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The run that a command works on, and its comparison with the recording that it came from. */
+public final class InputRun {
+
+  private final String name;
+  private final RunRequest request;
+  private final List<Checkpoint> expected;
+  private final List<SourceText> rules;
+  private final Optional<SourceText> routing;
+  private final List<String> ignoredAlerts;
+  private final ReplayComparison comparison;
+  private final AtomicBoolean replayed = new AtomicBoolean();
+
+  /** A run of a scenario file, which cannot diverge. */
+  public InputRun(RunRequest request) {
+    this("", request, List.of(), List.of(), Optional.empty(), List.of());
+  }
+
+  /** A recorded run. Messages refer to it by {@code name}. */
+  InputRun(
+      String name,
+      RunRequest request,
+      List<Checkpoint> expected,
+      List<SourceText> rules,
+      Optional<SourceText> routing,
+      List<String> ignoredAlerts) {
+    this.ignoredAlerts = ignoredAlerts;
+    this.routing = routing;
+    this.rules = rules;
+    this.name = name;
+    this.request = request;
+    this.expected = expected;
+    this.comparison = new ReplayComparison(expected);
+  }
+
+  public RunRequest request() {
+    return request;
+  }
+
+  /** The rule files of the recording; empty for the built-in rules. */
+  List<SourceText> rules() {
+    return rules;
+  }
+
+  /** The Alertmanager configuration of the recording. */
+  Optional<SourceText> routing() {
+    return routing;
+  }
+
+  /** The alerts that did not count as pages in the recorded run. */
+  List<String> ignoredAlerts() {
+    return ignoredAlerts;
+  }
+
+  public InputRun withProfile(MonitoringProfile profile) {
+    return new InputRun(
+        name,
+        request.withScenario(request.scenario().withMonitoring(profile)),
+        expected,
+        rules,
+        routing,
+        ignoredAlerts);
+  }
+
+  public long endNanos() {
+    return request.untilNanos().orElse(request.scenario().duration().toNanos());
+  }
+
+  /** The same run with another end, which is that of the scenario if empty. */
+  public InputRun until(OptionalLong untilNanos) {
+    long newEndNanos = untilNanos.orElse(request.scenario().duration().toNanos());
+    return new InputRun(
+        name,
+        new RunRequest(request.scenario(), request.seed(), request.commands(), untilNanos),
+        newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos),
+        rules,
+        routing,
+        ignoredAlerts);
+  }
+
+  /** A run has a checkpoint at each whole second, and one at its end that other runs lack. */
+  private List<Checkpoint> checkpointsUntil(long newEndNanos) {
+    long commonNanos = Math.min(newEndNanos, endNanos());
+    int count = (int) expected.stream().filter(each -> each.atNanos() < commonNanos).count();
+    if (commonNanos % Checkpoint.INTERVAL_NANOS == 0
+        && count < expected.size()
+        && expected.get(count).atNanos() == commonNanos) {
+      count++;
+    }
+    return expected.subList(0, count);
+  }
+
+  /** Adds the comparison to the listener of a simulation, if that replays this run unchanged. */
+  public RunListener comparing(RunRequest simulated, RunListener listener) {
+    return !expected.isEmpty() && simulated.equals(request) && replayed.compareAndSet(false, true)
+        ? new Listeners(List.of(listener, comparison))
+        : listener;
+  }
+
+  /** Whether the comparison has been added to a simulation. */
+  public boolean isReplayed() {
+    return replayed.get();
+  }
+
+  /**
+   * Prints the first differing checkpoint on standard error. Replays the recording first if the
+   * command has only simulated a modified run.
+   *
+   * @return whether the replay diverged
+   */
+  public boolean reportDivergence(Services services, Console console) {
+    if (!expected.isEmpty() && !isReplayed()) {
+      RunProgress progress = new RunProgress(console, endNanos(), services.wallNanos());
+      services.runner().run(request, comparing(request, progress));
+      console.clearLive();
+    }
+    if (comparison.isEqual()) {
+      return false;
+    }
+    String text =
+        comparison
+            .difference()
+            .map(first -> DivergenceText.of(first.recorded(), first.replayed()))
+            .orElseGet(
+                () -> DivergenceText.notReached(expected.get(comparison.equalCheckpoints())));
+    console.err().println(name + ": " + text);
+    return true;
+  }
+}

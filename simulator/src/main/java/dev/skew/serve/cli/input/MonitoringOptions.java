@@ -1,0 +1,230 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.result.Words;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code --rules}, {@code --routing} and {@code --profile} options. */
+public final class MonitoringOptions {
+  @Option(
+      names = "--rules",
+      paramLabel = "FILE",
+      description =
+          "Prometheus rule file, directory or built-in name. Repeatable (default: the built-in rules).")
+  private List<Path> rules = List.of();
+
+  @Option(
+      names = {"--routing", "--alertmanager"},
+      paramLabel = "FILE",
+      description = "Alertmanager configuration (default: route by severity).")
+  private @Nullable Path routing;
+
+  @Mixin private ProfileOption profile = new ProfileOption();
+
+  /** Read once, because the file may be a pipe. */
+  private @Nullable SourceText routingFile;
+
+  public ProfileOption profile() {
+    return profile;
+  }
+
+  public List<Path> rulePaths() {
+    return rules;
+  }
+
+  public @Nullable Path routingPath() {
+    return routing;
+  }
+
+  /** Reads the rules for a scenario to which the profile has been applied, and prints notes. */
+  public RuleFiles rules(Scenario scenario, Console console) throws BadInputException {
+    RuleFiles files = readRules(rules, scenario);
+    files.printNotes(console);
+    if (!rules.isEmpty() && !scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
+      RuleLint.splitAggregations(
+              files.groups(), ReferenceSeries.lintContext(files.groups(), scenario.monitoring()))
+          .forEach(finding -> console.err().println("warning: " + finding));
+    }
+    return files;
+  }
+
+  /** Applies {@code --profile} to a run. */
+  public InputRun apply(InputRun input, Console console) throws BadInputException {
+    return input.withProfile(profile.apply(input.request().scenario(), console).monitoring());
+  }
+
+  /** Whether the options or the recording replace the built-in rules or the default routing. */
+  public boolean customizesAlerting(InputRun input) {
+    return !rules.isEmpty()
+        || routing != null
+        || !input.rules().isEmpty()
+        || input.routing().isPresent()
+        || !input.ignoredAlerts().isEmpty();
+  }
+
+  /** The rules and routing of the options, else of the recording, else the built-in ones. */
+  public AlertingConfig alerting(InputRun input, Console console) throws BadInputException {
+    Scenario scenario = input.request().scenario();
+    List<RuleFile> files = new ArrayList<>();
+    if (rules.isEmpty() && !input.rules().isEmpty()) {
+      for (SourceText file : input.rules()) {
+        files.add(parse(file, scenario));
+      }
+    } else {
+      files.add(rules(scenario, console).merged());
+    }
+    RuleFile all = RuleFile.merge("rules", files);
+    if (!rules.isEmpty() && all.groups().stream().allMatch(group -> group.rules().isEmpty())) {
+      throw new BadInputException("--rules: the files contain no usable rules; see skew check");
+    }
+    Optional<Routing> routes = parseRouting(routingFile().or(input::routing));
+    routes.ifPresent(each -> each.notes().forEach(note -> console.err().println("note: " + note)));
+    return new AlertingConfig(
+        all.groups(), all.skipped(), routes, Set.copyOf(input.ignoredAlerts()));
+  }
+
+  /** Rejects the options where the command monitors no run of its own. */
+  public void requireAbsent(String reason) throws BadInputException {
+    if (!arguments().isEmpty()) {
+      throw new BadInputException(reason + "; remove" + arguments());
+    }
+  }
+
+  public void requireAbsentForSandbox() throws BadInputException {
+    requireAbsent(
+        "an existing sandbox keeps the rules, routing and profile that it was created with");
+  }
+
+  /** The given files as fields of a request that creates a sandbox. */
+  public Map<String, Object> requestFields(Console console) throws BadInputException {
+    Map<String, Object> fields = new TreeMap<>();
+    profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
+    if (!rules.isEmpty()) {
+      RuleFiles files = RuleFiles.read(rules, Model.DEFAULT, profile.value().dialect());
+      files.printNotes(console);
+      fields.put("rules", files.files().stream().map(this::requestItem).toList());
+    }
+    routingSource().ifPresent(source -> fields.put("routing", source.text()));
+    return fields;
+  }
+
+  /** Reads rules in the dialect of the scenario's profile, and adapts built-in rules to it. */
+  static RuleFiles readRules(List<Path> paths, Scenario scenario) throws BadInputException {
+    if (paths.isEmpty()) {
+      return new RuleFiles(paths, scenario.builtInRules(), scenario.model());
+    }
+    RuleFiles read = RuleFiles.read(paths, scenario.model(), scenario.monitoring().dialect());
+    if (scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
+      return read;
+    }
+
+    List<RuleFiles.Entry> files = new ArrayList<>();
+    for (RuleFiles.Entry file : read.files()) {
+      if (isBuiltInName(file, paths)) {
+        String text = new BuiltInQueries(scenario).adapt(file.text());
+        files.add(
+            new RuleFiles.Entry(
+                file.path(), text, parse(new SourceText(file.rules().name(), text), scenario)));
+      } else {
+        files.add(file);
+      }
+    }
+    List<RuleGroup> groups =
+        files.stream().flatMap(file -> file.rules().groups().stream()).toList();
+    return new RuleFiles(paths, groups, scenario.model(), files, read.notes());
+  }
+
+  private static boolean isBuiltInName(RuleFiles.Entry file, List<Path> arguments) {
+    return !arguments.contains(file.path())
+        && BuiltIns.all(BuiltIns.Kind.RULES).stream()
+            .anyMatch(each -> each.file().equals(file.path()));
+  }
+
+  /** The server adapts a built-in file to the profile if it has its original name. */
+  private Map<String, String> requestItem(RuleFiles.Entry file) {
+    String name =
+        isBuiltInName(file, rules)
+            ? String.valueOf(file.path().getFileName())
+            : file.rules().name();
+    return Map.of("name", name, "text", SourceText.ofRules(name, file.text()).text());
+  }
+
+  private static RuleFile parse(SourceText file, Scenario scenario) throws BadInputException {
+    try {
+      return RuleFile.read(file.name(), file.text(), scenario.monitoring().dialect());
+    } catch (BadFileException e) {
+      throw invalid(e);
+    }
+  }
+
+  public Routing routing(Model model) throws BadInputException {
+    return parseRouting(routingFile()).orElseGet(model::routing);
+  }
+
+  /** The file of {@code --routing} without its credentials, for recordings and servers. */
+  public Optional<SourceText> routingSource() throws BadInputException {
+    SourceText file = routingFile().orElse(null);
+    try {
+      return file == null
+          ? Optional.empty()
+          : Optional.of(
+              new SourceText(file.name(), Routing.withoutCredentials(file.name(), file.text())));
+    } catch (BadFileException e) {
+      throw invalid(e);
+    }
+  }
+
+  private Optional<SourceText> routingFile() throws BadInputException {
+    if (routing != null && routingFile == null) {
+      routingFile = new SourceText(routing.toString(), InputFiles.routingText(routing));
+    }
+    return Optional.ofNullable(routingFile);
+  }
+
+  private static Optional<Routing> parseRouting(Optional<SourceText> file)
+      throws BadInputException {
+    try {
+      return file.isEmpty()
+          ? Optional.empty()
+          : Optional.of(Routing.read(file.get().name(), file.get().text()));
+    } catch (BadFileException e) {
+      throw invalid(e);
+    }
+  }
+
+  private static BadInputException invalid(BadFileException e) {
+    return new BadInputException(e.problems().stream().map(Object::toString).toList());
+  }
+
+  /** The given options, each after a space, for printed commands. */
+  public String arguments() {
+    return rules.stream()
+            .map(file -> " --rules " + Words.quoted(file.toString()))
+            .collect(Collectors.joining())
+        + (routing == null ? "" : " --routing " + Words.quoted(routing.toString()))
+        + profile.argument();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ProfileWarnings;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.result.Words;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The {@code --profile} option. */
+public final class ProfileOption {
+  @Option(
+      names = "--profile",
+      paramLabel = "FILE",
+      description =
+          "Monitoring profile file or built-in name, such as kube-prometheus: job names, target labels and scrape settings (default: the scenario's monitoring key).")
+  private @Nullable Path file;
+
+  /** Read once, because the file may be a pipe. */
+  private @Nullable MonitoringProfile profile;
+
+  public boolean isGiven() {
+    return file != null;
+  }
+
+  /** The selected profile, or the default one. */
+  public MonitoringProfile value() throws BadInputException {
+    if (profile == null) {
+      profile = file == null ? MonitoringProfile.DEFAULT : read(file);
+    }
+    return profile;
+  }
+
+  public static MonitoringProfile read(Path file) throws BadInputException {
+    try {
+      return MonitoringProfile.read(file.toString(), InputFiles.profileText(file));
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+    }
+  }
+
+  /** Replaces the profile of the scenario if one was selected, and warns about lost telemetry. */
+  public Scenario apply(Scenario scenario, Console console) throws BadInputException {
+    Scenario result = isGiven() ? scenario.withMonitoring(value()) : scenario;
+    if (!result.monitoring().equals(MonitoringProfile.DEFAULT)) {
+      ProfileWarnings.of(result).forEach(warning -> console.err().println("warning: " + warning));
+      console.err().flush();
+    }
+    return result;
+  }
+
+  public ScenarioFile apply(ScenarioFile input, Console console) throws BadInputException {
+    return new ScenarioFile(input.file(), input.text(), apply(input.scenario(), console));
+  }
+
+  /** The option with a leading space, for printed commands; empty if it was not given. */
+  public String argument() {
+    return file == null ? "" : " --profile " + Words.quoted(file.toString());
+  }
+}

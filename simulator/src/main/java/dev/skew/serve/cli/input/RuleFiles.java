@@ -1,0 +1,126 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.PlainRules;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.ruletest.RuleTestWriter;
+import dev.skew.observe.ruletest.ScrapedRun;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The alert rules that watch a run.
+ *
+ * @param named by the user; none where the shipped ones are meant
+ * @param model provides the built-in rules
+ * @param files the rule files that the names stand for
+ * @param notes on the directories among the names
+ */
+public record RuleFiles(
+    List<Path> named, List<RuleGroup> groups, Model model, List<Entry> files, List<String> notes) {
+
+  public static final RuleFiles NONE = new RuleFiles(List.of(), List.of(), Model.DEFAULT);
+
+  public record Entry(Path path, String text, RuleFile rules) {}
+
+  RuleFiles(List<Path> named, List<RuleGroup> groups, Model model) {
+    this(named, groups, model, List.of(), List.of());
+  }
+
+  /** Reads files, directories and built-in names. */
+  public static RuleFiles read(List<Path> named, Model model, RuleFile.Dialect dialect)
+      throws BadInputException {
+    if (named.isEmpty()) {
+      return new RuleFiles(named, model.rules(), model);
+    }
+    RuleLoader loader = new RuleLoader(dialect);
+    List<Entry> files = loader.load(named);
+    List<RuleGroup> groups =
+        files.stream().flatMap(file -> file.rules().groups().stream()).toList();
+    return new RuleFiles(named, groups, model, files, loader.notes());
+  }
+
+  /** All groups, notes and skipped rules, under the names that the user gave. */
+  public RuleFile merged() {
+    String name = String.join(", ", named.stream().map(Path::toString).toList());
+    RuleFile all = RuleFile.merge(name, files.stream().map(Entry::rules).toList());
+    List<String> allNotes = new ArrayList<>(notes);
+    allNotes.addAll(all.notes());
+    return new RuleFile(name, groups, allNotes, all.skipped());
+  }
+
+  public List<RuleSource> sources() {
+    return files.stream().map(file -> new RuleSource(file.rules().name(), file.text())).toList();
+  }
+
+  /** Prints the notes and the skipped rules to standard error. */
+  public void printNotes(Console console) {
+    RuleFile all = merged();
+    all.notes().forEach(note -> console.err().println("note: " + note));
+    all.skipped().forEach(rule -> console.err().println("warning: " + rule));
+    console.err().flush();
+  }
+
+  /** Who is told of alerts: as a configuration has it, or as usual where none is named. */
+  public static Routing routing(@Nullable Path file) throws BadInputException {
+    if (file == null) {
+      return Routing.usual();
+    }
+    try {
+      return Routing.read(file.toString(), InputFiles.routingText(file));
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+    }
+  }
+
+  /**
+   * Writes what they find in a run as a file that promtool tests, and the shipped ones beside it.
+   */
+  void writeTest(ScrapedRun run, Path target) throws IOException {
+    writeTest(run, target, UnaryOperator.identity());
+  }
+
+  /** Rules that promtool cannot load as they are get a plain copy beside the test. */
+  void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn)
+      throws IOException {
+    Path folder = target.toAbsolutePath().normalize().getParent();
+    List<String> names = new ArrayList<>();
+    List<RuleGroup> tested = groups;
+    if (named.isEmpty()) {
+      for (RulePack pack : RulePack.standardPacks()) {
+        names.add(writeBeside(target, pack.fileName(), adaptBuiltIn.apply(model.ruleText(pack))));
+      }
+    } else if (files.stream().allMatch(file -> PlainRules.isPlain(file.rules(), file.text()))) {
+      for (Path each : files.isEmpty() ? named : files.stream().map(Entry::path).toList()) {
+        Path file = each.toAbsolutePath().normalize();
+        names.add((folder == null ? file : folder.relativize(file)).toString());
+      }
+    } else {
+      tested = PlainRules.withUniqueNames(groups);
+      names.add(writeBeside(target, "plain-rules.yml", PlainRules.text(tested)));
+    }
+    try (Writer out = Files.newBufferedWriter(target)) {
+      RuleTestWriter.write(run, tested, names, out);
+    }
+  }
+
+  private static String writeBeside(Path test, String suffix, String text) throws IOException {
+    String stem = String.valueOf(test.getFileName()).replaceFirst("(\\.tests)?\\.ya?ml$", "");
+    String name = stem + "." + suffix;
+    Files.writeString(test.resolveSibling(name), text);
+    return name;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.serve.cli.console.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reads the files, directories and built-in names of a command line, each file once. */
+final class RuleLoader {
+  private static final int MAX_TOTAL_CHARACTERS = 32 << 20;
+  private static final int MAX_LISTED = 5;
+  private static final Set<FileKind> COMPANIONS =
+      Set.of(FileKind.RULE_TESTS, FileKind.ROUTING, FileKind.PROFILE);
+
+  private final RuleFile.Dialect dialect;
+  private final Set<Path> visited = new HashSet<>();
+  private final List<RuleFiles.Entry> entries = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
+  private long characters;
+
+  RuleLoader(RuleFile.Dialect dialect) {
+    this.dialect = dialect;
+  }
+
+  /** Reports the problems of all files at once. */
+  List<RuleFiles.Entry> load(List<Path> arguments) throws BadInputException {
+    for (Path argument : arguments) {
+      try {
+        Path path =
+            Files.isDirectory(argument)
+                ? argument
+                : InputFiles.locate(argument, BuiltIns.Kind.RULES);
+        if (Files.isDirectory(path)) {
+          addDirectory(path);
+        } else {
+          addFile(argument.toString(), path, arguments.size() > 1);
+        }
+      } catch (BadInputException e) {
+        problems.addAll(e.problems());
+      }
+    }
+    if (!problems.isEmpty() || entries.isEmpty()) {
+      throw new BadInputException(problems.isEmpty() ? notes : problems);
+    }
+    return entries;
+  }
+
+  List<String> notes() {
+    return notes;
+  }
+
+  /** A shell pattern such as {@code *.yml} also matches the files that are kept with rules. */
+  private void addFile(String name, Path path, boolean isOneOfMany) throws BadInputException {
+    String text = InputFiles.ruleText(path);
+    if (isOneOfMany && COMPANIONS.contains(FileKind.of(text))) {
+      notes.add(name + ": skipped; not a rule file");
+    } else {
+      add(name, path, text);
+    }
+  }
+
+  private void addDirectory(Path directory) throws BadInputException {
+    List<Path> files = RuleDirectory.files(directory);
+    List<String> others = new ArrayList<>();
+    for (Path file : files) {
+      String text = InputFiles.ruleText(file);
+      if (FileKind.of(text) == FileKind.RULES) {
+        add(file.toString(), file, text);
+      } else {
+        others.add(directory.relativize(file).toString());
+      }
+    }
+    if (others.size() == files.size()) {
+      throw new BadInputException(
+          directory + ": no rule files; expected .yml, .yaml, .json or .rules files with groups");
+    }
+    if (!others.isEmpty()) {
+      int listed = Math.min(others.size(), MAX_LISTED);
+      notes.add(
+          directory
+              + ": skipped, not rule files: "
+              + String.join(", ", others.subList(0, listed))
+              + (listed < others.size() ? " and " + (others.size() - listed) + " more" : ""));
+    }
+  }
+
+  private void add(String name, Path path, String text) throws BadInputException {
+    try {
+      // A pipe has no real path.
+      if (!visited.add(Files.isRegularFile(path) ? path.toRealPath() : path)) {
+        return;
+      }
+      characters += text.length();
+      if (characters > MAX_TOTAL_CHARACTERS) {
+        throw new BadInputException(
+            "%s: the rule files exceed %d characters in total; name fewer files"
+                .formatted(name, MAX_TOTAL_CHARACTERS));
+      }
+      entries.add(new RuleFiles.Entry(path, text, RuleFile.read(name, text, dialect)));
+    } catch (BadFileException e) {
+      e.problems().forEach(problem -> problems.add(problem.toString()));
+    } catch (IOException e) {
+      problems.add(name + ": " + InputFiles.reason(path, e));
+    }
+  }
+}

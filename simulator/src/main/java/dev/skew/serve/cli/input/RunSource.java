@@ -1,0 +1,68 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Services;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A whole run that already has its history: of a scenario and a seed, or of a recording. */
+public final class RunSource {
+
+  @ArgGroup private Source source = new Source();
+
+  @Option(names = "--seed", paramLabel = "N", description = "Seed for --scenario (default: 1).")
+  private @Nullable Long seed;
+
+  @Mixin private ModelOption model = new ModelOption();
+
+  /** Where it comes from. */
+  static final class Source {
+
+    @Option(
+        names = "--recording",
+        paramLabel = "FILE",
+        description = "Recording written by run --record.")
+    private @Nullable Path recording;
+
+    @Option(
+        names = "--scenario",
+        paramLabel = "FILE",
+        description = "Scenario file or built-in name.")
+    private @Nullable Path scenario;
+  }
+
+  /** Whether a scenario or a recording was named. */
+  public boolean isNamed() {
+    return source.recording != null || source.scenario != null;
+  }
+
+  /** Rejects {@code --model} when the command reads another source. */
+  public void requireNoModel() throws BadInputException {
+    model.requireAbsent();
+  }
+
+  public InputRun open(Services services, Console console) throws BadInputException {
+    Path recording = source.recording;
+    if (recording != null) {
+      if (seed != null) {
+        throw new BadInputException("--seed requires --scenario; a recording contains its seed");
+      }
+      model.requireAbsent();
+      return RecordingFile.read(recording).open(services, console);
+    }
+    Path file = source.scenario;
+    if (file == null) {
+      throw new BadInputException(
+          "no run specified; use --scenario FILE [--seed N] or --recording FILE");
+    }
+    return new InputRun(
+        RunRequest.of(
+            ScenarioFile.read(file, services.parser(), model.value()).scenario(),
+            seed == null ? 1 : seed));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.skew.serve.cli.query;
+
+import dev.skew.observe.dashboard.DashboardText;
+import dev.skew.observe.dashboard.DashboardView;
+import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.dashboard.Trend;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertSummary;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ConsoleInk;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.WhichRun;
+import dev.skew.serve.result.AlertJson;
+import dev.skew.serve.result.DashboardJson;
+import dev.skew.serve.result.Words;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Shows what somebody on call would see of a run. */
+@Command(
+    name = "dashboard",
+    description = {
+      "Show a dashboard at a given time of a run.",
+      "",
+      "Every value comes from a query over scraped metrics; --format json includes the queries."
+          + " With --rules or --routing, the alerts and notifications are shown too."
+    })
+public final class DashboardCommand implements Callable<Integer> {
+
+  private static final String ALL = "all";
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "NAME",
+      completionCandidates = Names.class,
+      description = "Dashboard: ${COMPLETION-CANDIDATES}, or all.")
+  private String name = "";
+
+  @Mixin private WhichRun run = new WhichRun();
+
+  @Mixin private EarlierRuns earlier = new EarlierRuns();
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  public DashboardCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  /** The names, for help and completion. */
+  static final class Names implements Iterable<String> {
+
+    @Override
+    public Iterator<String> iterator() {
+      return Dashboards.titles().keySet().iterator();
+    }
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    List<String> names = names();
+    if (earlier.areNamed() && !Trend.DASHBOARDS.containsAll(names)) {
+      throw new BadInputException(
+          "--before supports only %s, got %s"
+              .formatted(String.join(" and ", Trend.DASHBOARDS), name));
+    }
+    InputRun input = options.apply(run.open(services, console), console);
+    Optional<AlertingConfig> alerting =
+        options.customizesAlerting(input)
+            ? Optional.of(options.alerting(input, console))
+            : Optional.empty();
+    RunRequest request = input.request();
+    List<Trend.Run> runs = new ArrayList<>(earlier.live(request, run, services, console));
+    Monitoring monitoring =
+        new Monitoring(request, alerting.map(AlertingConfig::rules).orElse(List.of()));
+    long atNanos =
+        WhichRun.observe(request, input.comparing(request, monitoring), services, console);
+    boolean diverged = input.reportDivergence(services, console);
+
+    long atMillis = monitoring.millisAt(atNanos);
+    if (earlier.areNamed()) {
+      runs.add(
+          new Trend.Run(
+              "this run", Trend.figures(monitoring.dashboards(), monitoring.series(), atMillis)));
+    }
+    Dashboards dashboards = monitoring.dashboards();
+    Optional<AlertHistory> alerts = alerting.map(config -> monitoring.alerts(config, atNanos));
+    for (String each : names) {
+      monitoring
+          .dashboardWarning(each, atMillis)
+          .ifPresent(text -> console.err().println("warning: " + text));
+      DashboardView view =
+          runs.isEmpty()
+              ? dashboards.view(each, monitoring.series(), atMillis)
+              : Trend.of(each, runs, atMillis);
+      if (format.isJson()) {
+        new JsonResults(console.out(), "")
+            .line(
+                json -> {
+                  DashboardJson.write(json, view);
+                  if (alerts.isPresent()) {
+                    AlertJson.write(json, alerts.get());
+                  }
+                });
+      } else {
+        String when = "at " + Words.clock(atNanos);
+        console.out().println(DashboardText.of(view, when, new ConsoleInk(console)));
+      }
+    }
+    if (!format.isJson()) {
+      alerts.map(AlertSummary::of).ifPresent(console.out()::print);
+    }
+    console.out().flush();
+    return diverged || earlier.hasDiverged() ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  private List<String> names() throws BadInputException {
+    if (name.equals(ALL)) {
+      return List.copyOf(Dashboards.titles().keySet());
+    }
+    if (!Dashboards.titles().containsKey(name)) {
+      throw new BadInputException(
+          "unknown dashboard '%s'; expected one of %s, all"
+              .formatted(name, String.join(", ", Dashboards.titles().keySet())));
+    }
+    return List.of(name);
+  }
+}

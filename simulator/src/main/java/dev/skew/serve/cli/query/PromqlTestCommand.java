@@ -1,0 +1,87 @@
+package dev.skew.serve.cli.query;
+
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlScript;
+import dev.skew.observe.promql.PromqlScriptReport;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.ModeConverter;
+import dev.skew.serve.cli.input.InputFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Holds the PromQL engine against scripts of the format that Prometheus tests itself with. */
+@Command(
+    name = "promql-test",
+    description = {
+      "Run PromQL conformance test scripts against Skew's query engine.",
+      "",
+      "Scripts use the Prometheus promqltest format. Each instant query is also checked at five"
+          + " other times with its selectors pinned by @, and in the middle of a range query."
+          + " Native histograms and experimental functions are skipped and counted; annotations"
+          + " (expect warn, expect info) are not compared."
+    })
+public final class PromqlTestCommand implements Callable<Integer> {
+
+  private final Console console;
+
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test scripts.")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--mode",
+      paramLabel = "2|3",
+      converter = ModeConverter.class,
+      defaultValue = "3",
+      description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
+  private Mode mode = Mode.V3;
+
+  public PromqlTestCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    List<PromqlScript> scripts = read();
+    int evaluations = 0;
+    int conforming = 0;
+    Map<String, Integer> skipped = new TreeMap<>();
+    for (PromqlScript script : scripts) {
+      PromqlScriptReport report = script.run();
+      report.failures().forEach(console.out()::println);
+      evaluations += report.evaluations();
+      conforming += report.conforming();
+      report.skipped().forEach((what, count) -> skipped.merge(what, count, Integer::sum));
+    }
+    skipped.forEach((what, count) -> console.out().println("skipped " + count + ": " + what));
+    console.out().println(conforming + " of " + evaluations + " evaluations conform");
+    console.out().flush();
+    return conforming == evaluations ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private List<PromqlScript> read() throws BadInputException {
+    List<PromqlScript> scripts = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    for (Path file : files) {
+      try {
+        scripts.add(PromqlScript.read(file.toString(), InputFiles.scriptText(file), mode));
+      } catch (BadInputException e) {
+        problems.addAll(e.problems());
+      } catch (IllegalArgumentException e) {
+        problems.add(String.valueOf(e.getMessage()));
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new BadInputException(problems);
+    }
+    return scripts;
+  }
+}

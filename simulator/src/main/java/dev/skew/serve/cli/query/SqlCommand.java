@@ -1,0 +1,159 @@
+package dev.skew.serve.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.observe.sql.SqlDatabase;
+import dev.skew.observe.sql.SqlLimits;
+import dev.skew.observe.sql.SqlQueryException;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SiteRecorder;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.WhichRun;
+import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.serve.result.SqlJson;
+import dev.skew.serve.result.Words;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Asks the tables that operators of a cluster would have. */
+@Command(
+    name = "sql",
+    description = {
+      "Query the logs and operational tables of a run with SQL.",
+      "",
+      "Runs the scenario or recording to its end, or to --at; now() returns that time. SHOW"
+          + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS"
+          + " works as in MySQL."
+    })
+public final class SqlCommand implements Callable<Integer> {
+
+  private static final String STANDARD_INPUT = "-";
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "QUERY",
+      arity = "0..1",
+      description = "SQL query; read from standard input if omitted or -.")
+  private String query = STANDARD_INPUT;
+
+  @Mixin private WhichRun run = new WhichRun();
+
+  @Mixin private RemoteOptions remote = new RemoteOptions();
+
+  @Option(
+      names = "--value",
+      paramLabel = "VALUE",
+      description = "Value for a ? placeholder; repeat for each placeholder, in order.")
+  private List<String> values = List.of();
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
+  private AnswerFormat format = AnswerFormat.TEXT;
+
+  @Option(
+      names = "--export",
+      paramLabel = "FILE",
+      description = "Write the full result to a .parquet or .csv file instead of printing it.")
+  private @Nullable Path export;
+
+  public SqlCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException, IOException {
+    checkExport();
+    String question = question();
+    if (remote.isNamed()) {
+      return askServer(question);
+    }
+    InputRun input = run.open(services, console);
+    RunRequest request = input.request();
+    SiteRecorder recorder = new SiteRecorder(request.scenario());
+    WhichRun.observe(request, input.comparing(request, recorder), services, console);
+    boolean diverged = input.reportDivergence(services, console);
+
+    try (SqlDatabase database =
+        new SqlDatabase(
+            recorder.tables(),
+            recorder.nowNanos(),
+            SqlLimits.STANDARD,
+            Optional.ofNullable(export))) {
+      answer(database, question);
+    } catch (SqlQueryException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    }
+    return diverged ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  private Integer askServer(String question) throws BadInputException {
+    if (run.isNamed() || export != null) {
+      throw new BadInputException(
+          (run.isNamed() ? "--scenario or --recording" : "--export")
+              + " cannot be combined with --server");
+    }
+    run.requireNoModel();
+    JsonNode answer =
+        remote
+            .open(System.getenv(), console)
+            .post("/sql", Map.of("query", question, "values", values));
+    new SqlResults(console).write(SqlJson.read(answer), format);
+    return ExitCode.MET;
+  }
+
+  /** Before the run, so that a bad path costs nothing. */
+  private void checkExport() throws BadInputException {
+    if (export == null) {
+      return;
+    }
+    if (!export.toString().matches(".*\\.(parquet|csv)")) {
+      throw new BadInputException("--export must end in .parquet or .csv, got " + export);
+    }
+    Path parent = export.toAbsolutePath().getParent();
+    if (parent == null || !Files.isDirectory(parent)) {
+      throw new BadInputException(export + ": cannot write: the directory does not exist");
+    }
+  }
+
+  private void answer(SqlDatabase database, String question) throws SqlQueryException {
+    if (export == null) {
+      new SqlResults(console).write(database.ask(question, values), format);
+    } else {
+      String rows = Words.count(database.export(question, values), "row");
+      console.out().println(rows + " written to " + export);
+      console.out().flush();
+    }
+  }
+
+  private String question() throws BadInputException, IOException {
+    String text =
+        query.equals(STANDARD_INPUT)
+            ? new String(console.in().readNBytes(InputFiles.TEXT_BYTES_MAX), StandardCharsets.UTF_8)
+            : query;
+    if (text.isBlank()) {
+      throw new BadInputException("the query is empty; try SHOW TABLES");
+    }
+    return text;
+  }
+}

@@ -1,0 +1,210 @@
+package dev.skew.serve.cli.run;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.whatif.ComparisonJson;
+import dev.skew.rehearse.whatif.Fork;
+import dev.skew.rehearse.whatif.ForkException;
+import dev.skew.rehearse.whatif.ForkRunner;
+import dev.skew.rehearse.whatif.Future;
+import dev.skew.rehearse.whatif.RunComparison;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.RunProgress;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RecordingFile;
+import dev.skew.serve.cli.input.RunSource;
+import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.serve.result.RunJson;
+import dev.skew.world.fault.Quantities;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Changes what is done to a run from an instant on, and compares the two futures. */
+@Command(
+    name = "fork",
+    description = {
+      "Branch a run at a given time and compare the branch with the baseline.",
+      "",
+      "Verifies that both runs are identical up to the fork. Exits 0 if the branch "
+          + "meets the scenario's expectations."
+    })
+public final class ForkCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Mixin private RunSource source = new RunSource();
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      required = true,
+      converter = Until.Converter.class,
+      description = "Virtual time at which to fork, such as 90s or 5m.")
+  private Until at = new Until(Duration.ZERO);
+
+  @Option(
+      names = "--with",
+      paramLabel = "COMMAND",
+      description =
+          "Command to add to the branch. Runs at the fork unless prefixed with a time, "
+              + "as in '5m10s chaos network heal'. Repeatable.")
+  private List<String> with = List.of();
+
+  @Option(
+      names = "--without",
+      paramLabel = "MATCH",
+      description =
+          "Timeline entry or operator action to omit from the branch, by ID or by a "
+              + "substring of its command. Repeatable.")
+  private List<String> without = List.of();
+
+  @Option(
+      names = "--alerts",
+      description = "Also compare alerts and notifications. Implied by --rules and --routing.")
+  private boolean alerts;
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  @Mixin private RemoteOptions remote = new RemoteOptions();
+
+  public ForkCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    InputRun input = options.apply(input(), console);
+    AlertingConfig alerting =
+        alerts || options.customizesAlerting(input)
+            ? options.alerting(input, console)
+            : AlertingConfig.of(List.of());
+    RunComparison comparison = compare(input, alerting);
+    boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
+    if (format.isJson()) {
+      new JsonResults(console.out(), "").line(json -> json(json, comparison));
+    } else {
+      new ForkText(console).write(comparison);
+    }
+    if (remote.isNamed()) {
+      found();
+      if (!options.arguments().isEmpty()) {
+        console
+            .err()
+            .println(
+                "note: the new sandbox keeps the monitoring of its parent; only this comparison uses"
+                    + options.arguments());
+      }
+    }
+    boolean met = comparison.forked().report().verdict() == Report.Verdict.PASSED;
+    return met && !diverged ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private InputRun input() throws BadInputException {
+    if (!remote.isNamed()) {
+      return source.open(services, console);
+    }
+    if (source.isNamed()) {
+      throw new BadInputException("--server cannot be combined with --scenario or --recording");
+    }
+    source.requireNoModel();
+    return RecordingFile.read(
+            Path.of("the sandbox"), remote.open(System.getenv(), console).text("/recording"))
+        .open(services, console)
+        .until(OptionalLong.empty());
+  }
+
+  /** Has the other future go on beside the first one, for whoever wants to try more. */
+  private void found() throws BadInputException {
+    List<Map<String, String>> commands = new ArrayList<>();
+    for (String each : with) {
+      TimedCommand command = command(each);
+      String instant = Quantities.duration(Duration.ofNanos(command.atNanos()));
+      commands.add(Map.of("at", instant, "command", command.line()));
+    }
+    JsonNode made =
+        remote
+            .open(System.getenv(), console)
+            .post(
+                "/forks",
+                Map.of(
+                    "at", at.toString(), "with", commands, "without", without, "compare", false));
+    console
+        .err()
+        .printf(
+            "the branch is paused at %s in sandbox %s; trainer token: %s%n",
+            at, made.path("id").asText(), made.path("tokens").path("trainer").asText());
+  }
+
+  private static void json(JsonGenerator json, RunComparison comparison) throws IOException {
+    ComparisonJson.write(json, comparison);
+    json.writeObjectFieldStart("base");
+    future(json, comparison.base());
+    json.writeEndObject();
+    json.writeObjectFieldStart("forked");
+    future(json, comparison.forked());
+    json.writeEndObject();
+  }
+
+  private static void future(JsonGenerator json, Future future) throws IOException {
+    RunJson.write(json, future.report(), future.alerts());
+    RunJson.timeline(json, future.report());
+  }
+
+  private RunComparison compare(InputRun input, AlertingConfig alerting) throws BadInputException {
+    RunRequest base = input.request();
+    SimulationRunner runner =
+        (request, listener) -> services.runner().run(request, input.comparing(request, listener));
+    try {
+      Fork fork = Fork.of(base, at.nanos(), with.stream().map(this::command).toList(), without);
+      RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
+      return new ForkRunner(
+              runner,
+              alerting.rules(),
+              run -> new Thread(run, "baseline").start(),
+              alerting.routing())
+          .compare(fork, () -> progress::onCheckpoint);
+    } catch (ForkException e) {
+      if (input.isReplayed()) {
+        // A divergence can be the reason why the run ended before the fork.
+        console.clearLive();
+        input.reportDivergence(services, console);
+      }
+      throw new BadInputException(e.problems());
+    } finally {
+      console.clearLive();
+    }
+  }
+
+  /** A command begins with a word, an instant with a digit. */
+  private TimedCommand command(String text) {
+    String[] parts = text.strip().split("\\s+", 2);
+    return parts.length == 2 && parts[0].matches(Quantities.DURATION_PATTERN)
+        ? new TimedCommand(Quantities.duration(parts[0]).toNanos(), parts[1])
+        : new TimedCommand(at.nanos(), text.strip());
+  }
+}

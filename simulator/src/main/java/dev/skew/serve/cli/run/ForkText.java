@@ -1,0 +1,184 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Sentences;
+import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.whatif.Act;
+import dev.skew.rehearse.whatif.EventDifference;
+import dev.skew.rehearse.whatif.MeasureDifference;
+import dev.skew.rehearse.whatif.MeasureDifference.Change;
+import dev.skew.rehearse.whatif.RunComparison;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.report.ReportText;
+import dev.skew.serve.result.Words;
+import java.io.PrintStream;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Two futures side by side for people: what was changed first, the verdicts last. */
+final class ForkText {
+
+  private static final Comparator<MeasureDifference> LARGEST_FIRST =
+      Comparator.comparingDouble(MeasureDifference::share).reversed();
+
+  private final Console console;
+  private final PrintStream out;
+
+  ForkText(Console console) {
+    this.console = console;
+    this.out = console.out();
+  }
+
+  void write(RunComparison comparison) {
+    Report base = comparison.base().report();
+    Report forked = comparison.forked().report();
+    changes(comparison);
+    if (comparison.isSame()) {
+      out.println();
+      out.println("No difference: the branch is identical to the baseline.");
+    } else {
+      out.println();
+      row("baseline", "branch", "");
+      events("Timeline", comparison.timeline());
+      if (base.virtualNanos() != forked.virtualNanos()) {
+        row(Words.clock(base.virtualNanos()), Words.clock(forked.virtualNanos()), "end of the run");
+      }
+      events("Alerts that fired", comparison.alerts());
+      events("Notifications", comparison.notifications());
+      measures(comparison.measures());
+      expectations(base.expectations(), forked.expectations());
+      criteria(base.criteria(), forked.criteria());
+    }
+    out.println();
+    out.println("baseline   " + verdict(base));
+    out.println("branch     " + verdict(forked));
+    balance(comparison.measures());
+    out.flush();
+  }
+
+  private void changes(RunComparison comparison) {
+    Report base = comparison.base().report();
+    out.printf(
+        "%s, seed %d, forked at %s%n",
+        console.paint(Paint.STRONG, base.scenario()),
+        base.seed(),
+        Words.clock(comparison.fork().atNanos()));
+    for (Act act : comparison.fork().without()) {
+      out.printf("  %11s  without  %s%n", Words.clock(act.atNanos()), act.line());
+    }
+    for (TimedCommand command : comparison.fork().with()) {
+      out.printf("  %11s  with     %s%n", Words.clock(command.atNanos()), command.line());
+    }
+  }
+
+  private void events(String title, List<EventDifference> differences) {
+    if (!differences.isEmpty()) {
+      title(title);
+      differences.forEach(
+          each -> row(clock(each.baseNanos()), clock(each.forkedNanos()), each.what()));
+    }
+  }
+
+  private void measures(List<MeasureDifference> differences) {
+    List<MeasureDifference> notable =
+        differences.stream()
+            .filter(MeasureDifference::isNotable)
+            .sorted(Comparator.comparing(MeasureDifference::change).thenComparing(LARGEST_FIRST))
+            .toList();
+    if (!notable.isEmpty()) {
+      title("Measurements");
+      notable.forEach(
+          each ->
+              row(
+                  amount(each.name(), each.base()),
+                  amount(each.name(), each.forked()),
+                  word(each.change()) + "  " + each.name()));
+    }
+  }
+
+  /** Both runs have the same, since both have the same scenario's. */
+  private void expectations(List<ExpectationResult> base, List<ExpectationResult> forked) {
+    boolean isFirst = true;
+    for (int i = 0; i < base.size(); i++) {
+      if (base.get(i).met() != forked.get(i).met()) {
+        if (isFirst) {
+          title("Expectations");
+        }
+        isFirst = false;
+        row(word(base.get(i).met()), word(forked.get(i).met()), base.get(i).what());
+      }
+    }
+  }
+
+  private void criteria(List<Criterion> base, List<Criterion> forked) {
+    title("Success criteria");
+    for (int i = 0; i < base.size(); i++) {
+      row(word(base.get(i).judgement()), word(forked.get(i).judgement()), base.get(i).title());
+    }
+  }
+
+  private String verdict(Report report) {
+    boolean passed = report.verdict() == Report.Verdict.PASSED;
+    return (passed ? console.paint(Paint.GOOD, "passed") : console.paint(Paint.WORST, "FAILED"))
+        + ReportText.reasons(report);
+  }
+
+  /** What somebody takes away who reads one line. */
+  private void balance(List<MeasureDifference> differences) {
+    List<Change> changes =
+        differences.stream()
+            .filter(MeasureDifference::isNotable)
+            .map(MeasureDifference::change)
+            .toList();
+    int better = Collections.frequency(changes, Change.BETTER);
+    int worse = Collections.frequency(changes, Change.WORSE);
+    if (better + worse > 0) {
+      String balance = Words.count(better, "measure") + " better, " + worse + " worse";
+      out.println("           " + console.paint(Paint.STRONG, balance));
+    }
+  }
+
+  private void title(String title) {
+    out.println();
+    out.println(title);
+  }
+
+  private void row(String base, String forked, String what) {
+    out.println(String.format("  %12s %12s  %s", base, forked, what).stripTrailing());
+  }
+
+  private String word(Change change) {
+    return switch (change) {
+      case WORSE -> console.paint(Paint.BAD, "worse ");
+      case BETTER -> console.paint(Paint.GOOD, "better");
+      case OTHER -> "      ";
+    };
+  }
+
+  private static String word(boolean isMet) {
+    return word(isMet ? Judgement.MET : Judgement.NOT_MET);
+  }
+
+  private static String word(Judgement judgement) {
+    return switch (judgement) {
+      case MET -> "met";
+      case NOT_MET -> "NOT MET";
+      case NOT_APPLICABLE -> "n/a";
+    };
+  }
+
+  private static String amount(String name, @Nullable Number value) {
+    return value == null ? "-" : Sentences.amount(name, value);
+  }
+
+  private static String clock(OptionalLong nanos) {
+    return nanos.isPresent() ? Words.clock(nanos.getAsLong()) : "-";
+  }
+}

@@ -1,0 +1,188 @@
+package dev.skew.serve.cli.run;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Nearest;
+import dev.skew.kernel.text.Problem;
+import dev.skew.rehearse.incident.Reenactment;
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.TimelineJson;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RunSource;
+import dev.skew.serve.cli.input.WhichRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Reads what was written down of an incident, and lays it beside a run. */
+@Command(
+    name = "import",
+    description = {
+      "Import an incident timeline and compare it with a run.",
+      "",
+      "Reads JSONL, CSV or PagerDuty log entries (see docs/import.md). With "
+          + "--scenario or --recording, injects the timeline's faults and compares its "
+          + "metrics with the run. Otherwise, validates and prints the timeline."
+    })
+public final class ImportCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(paramLabel = "FILE", description = "Timeline file or built-in name.")
+  private Path file = Path.of("");
+
+  @Mixin private RunSource source = new RunSource();
+
+  @Option(
+      names = "--incident",
+      paramLabel = "NAME",
+      description = "Incident to select if the file contains several.")
+  private @Nullable String incident;
+
+  @Option(
+      names = "--begins",
+      paramLabel = "TIME",
+      converter = Until.Converter.class,
+      description = "Virtual time at which the incident starts, such as 30s (default: 0s).")
+  private Until begins = new Until(Duration.ZERO);
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  public ImportCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    boolean diverged = false;
+    try {
+      Timeline.Found found =
+          Timeline.read(file.toString(), InputFiles.timelineText(file), Instant.now());
+      found.remarks().forEach(console.err()::println);
+      List<Timeline> timelines = chosen(found.incidents());
+      if (source.isNamed()) {
+        diverged = compare(only(timelines));
+      } else {
+        source.requireNoModel();
+        options.requireAbsent("there is no run to monitor without --scenario or --recording");
+        timelines.forEach(this::show);
+      }
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
+    }
+    console.out().flush();
+    return diverged ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  private List<Timeline> chosen(List<Timeline> all) throws BadInputException {
+    String name = incident;
+    if (name == null) {
+      return all;
+    }
+    List<Timeline> chosen = all.stream().filter(each -> each.incident().equals(name)).toList();
+    if (chosen.isEmpty()) {
+      throw new BadInputException(
+          file + ": unknown incident " + name + Nearest.hint(name, names(all)));
+    }
+    return chosen;
+  }
+
+  private Timeline only(List<Timeline> timelines) throws BadInputException {
+    if (timelines.size() > 1) {
+      throw new BadInputException(
+          "%s contains %d incidents; select one with --incident: %s"
+              .formatted(file, timelines.size(), String.join(", ", names(timelines))));
+    }
+    return timelines.get(0);
+  }
+
+  private static List<String> names(List<Timeline> timelines) {
+    return timelines.stream().map(Timeline::incident).toList();
+  }
+
+  private void show(Timeline timeline) {
+    if (!format.isJson()) {
+      new ImportText(console).write(timeline);
+      return;
+    }
+    for (Row each : timeline.rows()) {
+      new JsonResults(console.out(), "").line(json -> TimelineJson.write(json, each));
+    }
+  }
+
+  /** Prints the comparison, and returns whether the replay of a recording diverged. */
+  private boolean compare(Timeline timeline) throws BadInputException, BadFileException {
+    InputRun input = options.apply(source.open(services, console), console);
+    AlertingConfig alerting = options.alerting(input, console);
+    RunRequest request =
+        Reenactment.request(file.toString(), timeline, input.request(), begins.nanos());
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
+    Report report = WhichRun.live(request, input.comparing(request, monitoring), services, console);
+    Reenactment compared = Reenactment.of(timeline, report, monitoring, begins.nanos());
+    Reenactment both =
+        options.customizesAlerting(input)
+            ? compared.withNotifications(monitoring.alerts(alerting, report.virtualNanos()))
+            : compared;
+    if (!format.isJson()) {
+      new ImportText(console).write(report, both);
+    } else {
+      new JsonResults(console.out(), "").line(json -> write(json, report, both));
+    }
+    return input.reportDivergence(services, console);
+  }
+
+  private static void write(JsonGenerator json, Report report, Reenactment both)
+      throws IOException {
+    json.writeStringField("scenario", report.scenario());
+    json.writeNumberField("seed", report.seed());
+    json.writeStringField("traceHash", report.traceHash());
+    json.writeArrayFieldStart("moments");
+    for (Reenactment.Moment each : both.moments()) {
+      json.writeStartObject();
+      json.writeNumberField("at", each.atNanos() / 1e9);
+      Row row = each.row();
+      if (row != null) {
+        json.writeObjectFieldStart("incident");
+        TimelineJson.write(json, row);
+        json.writeEndObject();
+      }
+      if (!each.shown().isEmpty()) {
+        json.writeStringField("run", each.shown());
+      }
+      Double value = each.value();
+      Double deviation = each.deviation();
+      if (value != null && deviation != null) {
+        json.writeNumberField("value", value);
+        json.writeNumberField("deviation", deviation);
+      }
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+}

@@ -1,0 +1,160 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.Recording;
+import dev.skew.rehearse.simulation.ReplayComparison;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.RunProgress;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.console.TextResults;
+import dev.skew.serve.cli.input.InputRun;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RecordingFile;
+import dev.skew.serve.result.DivergenceText;
+import dev.skew.serve.result.FinishedRun;
+import dev.skew.serve.result.RunJson;
+import dev.skew.serve.result.Words;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lives through a recording again and compares. */
+@Command(
+    name = "replay",
+    description = {
+      "Replay a recording and verify that it reproduces the run.",
+      "",
+      "Compares the trace hash at every virtual second. A truncated recording is replayed up to"
+          + " its last intact checkpoint. Exits with 0 if all checkpoints match, and 1 if the"
+          + " replay diverges."
+    })
+public final class ReplayCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "RECORDING",
+      description = "Recording written by skew run --record or downloaded from a server.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--alerts",
+      description =
+          "Report alerts and notifications. Implied by --rules, --routing and recorded rules.")
+  private boolean alerts;
+
+  @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  @Option(
+      names = "--trace",
+      paramLabel = "FILE",
+      description = "Write every event of the replay to a file as JSON Lines.")
+  private @Nullable Path trace;
+
+  public ReplayCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException, IOException {
+    RecordingFile recorded = RecordingFile.read(file);
+    Recording recording = recorded.recording();
+    InputRun input = options.apply(recorded.open(services, console), console);
+    ReplayComparison comparison = new ReplayComparison(recording);
+
+    FinishedRun run = run(input, comparison);
+
+    report(run, recording, comparison);
+    return comparison.isEqual() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private FinishedRun run(InputRun input, ReplayComparison comparison)
+      throws BadInputException, IOException {
+    RunRequest request = input.request();
+    long endNanos = input.endNanos();
+    Optional<AlertingConfig> alerting =
+        alerts || options.customizesAlerting(input)
+            ? Optional.of(options.alerting(input, console))
+            : Optional.empty();
+    Optional<Monitoring> monitoring =
+        alerting.map(config -> new Monitoring(request, config.rules()));
+    try (RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.empty())) {
+      List<RunListener> listeners =
+          files.and(new RunProgress(console, endNanos, services.wallNanos()));
+      listeners.add(comparison);
+      monitoring.ifPresent(listeners::add);
+      alerting.ifPresent(listeners::add);
+      long beganNanos = services.wallNanos().getAsLong();
+      Report report = services.runner().run(request, new Listeners(listeners));
+      FinishedRun run = new FinishedRun(report, services.wallNanos().getAsLong() - beganNanos);
+      return monitoring
+          .map(each -> run.with(each.alerts(alerting.orElseThrow(), report.virtualNanos())))
+          .orElse(run);
+    } finally {
+      console.clearLive();
+    }
+  }
+
+  private void report(FinishedRun run, Recording recording, ReplayComparison comparison) {
+    if (format.isJson()) {
+      json(run, recording, comparison);
+      return;
+    }
+    new TextResults(console, "").single(run);
+    String verdict =
+        comparison.isEqual()
+            ? console.paint(Console.Paint.GOOD, "replay matches the recording")
+            : console.paint(Console.Paint.WORST, difference(recording, comparison));
+    String matched = Words.count(comparison.equalCheckpoints(), "checkpoint");
+    console.out().println();
+    console.out().println(verdict + " (" + matched + " verified)");
+    console.out().flush();
+  }
+
+  private static String difference(Recording recording, ReplayComparison comparison) {
+    Checkpoint expected = recording.checkpoints().get(comparison.equalCheckpoints());
+    return comparison
+        .difference()
+        .map(first -> DivergenceText.of(expected, first.replayed()))
+        .orElseGet(() -> DivergenceText.notReached(expected));
+  }
+
+  private void json(FinishedRun run, Recording recording, ReplayComparison comparison) {
+    new JsonResults(console.out(), "")
+        .line(
+            json -> {
+              RunJson.write(json, run);
+              RunJson.timeline(json, run.report());
+              json.writeObjectFieldStart("replay");
+              json.writeBooleanField("equal", comparison.isEqual());
+              json.writeNumberField("equalCheckpoints", comparison.equalCheckpoints());
+              json.writeBooleanField("whole", recording.flaw().isEmpty());
+              json.writeStringField("recordedBy", recording.version());
+              if (!comparison.isEqual()) {
+                json.writeStringField("difference", difference(recording, comparison));
+              }
+              json.writeEndObject();
+            });
+  }
+}

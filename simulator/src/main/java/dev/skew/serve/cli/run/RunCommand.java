@@ -1,0 +1,312 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.OutputFormat;
+import dev.skew.serve.cli.console.RunProgress;
+import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.Sweep;
+import dev.skew.serve.cli.console.TextResults;
+import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.AlertWarnings;
+import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.cli.input.Watching;
+import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.report.RunPage;
+import dev.skew.serve.result.FinishedRun;
+import dev.skew.serve.result.SweepSummary;
+import dev.skew.serve.result.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lives through a scenario, once or for many seeds. */
+@Command(
+    name = "run",
+    description = {
+      "Run a scenario and check its expectations.",
+      "",
+      "The same scenario and seed produce the same history and trace hash on every machine. A"
+          + " terminal shows a one-screen summary; --verbose and piped output give the full report."
+          + " A sweep (--seeds) reports runs in seed order and prints the command that reproduces"
+          + " the first failure."
+    })
+public final class RunCommand implements Callable<Integer> {
+
+  private static final int JOBS_MAX = 256;
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(paramLabel = "SCENARIO", description = "Scenario file or built-in name.")
+  private Path scenario = Path.of("");
+
+  @ArgGroup private Seeds seeds = new Seeds();
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "Parallel runs in a sweep (default: number of CPUs).")
+  private @Nullable Integer jobs;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+  private OutputFormat format = OutputFormat.TEXT;
+
+  @Option(
+      names = "--trace",
+      paramLabel = "FILE",
+      description = "Write every event of a single run as JSON Lines.")
+  private @Nullable Path trace;
+
+  @Option(
+      names = "--record",
+      paramLabel = "FILE",
+      description = "Write a recording of a single run for skew replay.")
+  private @Nullable Path record;
+
+  @Option(
+      names = "--until",
+      paramLabel = "T",
+      converter = Until.Converter.class,
+      description =
+          "Stop at this virtual time, such as 90s or 5m (default: the end of the scenario).")
+  private @Nullable Until until;
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write a self-contained HTML report of a single run, with charts.")
+  private @Nullable Path report;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "Print the full report on a terminal, instead of the summary.")
+  private boolean verbose;
+
+  @Mixin private ModelOption model = new ModelOption();
+
+  @Mixin private Watching watching = new Watching();
+
+  public RunCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  /** One seed or many, never both. */
+  static final class Seeds {
+
+    @Option(
+        names = "--seed",
+        paramLabel = "N",
+        defaultValue = "1",
+        description = "Seed of a single run (default: ${DEFAULT-VALUE}).")
+    private long one = 1;
+
+    @Option(
+        names = "--seeds",
+        paramLabel = "A..B",
+        converter = SeedRange.Converter.class,
+        description = "Run every seed from A to B.")
+    private @Nullable SeedRange range;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
+      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
+    }
+    SeedRange range = seeds.range;
+    if (range == null) {
+      return runOne(readScenario());
+    }
+    String ofOneRun = outputs().keySet().stream().findFirst().orElse(watching.option());
+    if (!ofOneRun.isEmpty()) {
+      throw new BadInputException(
+          ofOneRun + " requires a single run; use --seed instead of --seeds");
+    }
+    return sweep(readScenario(), range);
+  }
+
+  /** The output files of a single run, by option. */
+  private Map<String, Path> outputs() {
+    Map<String, Path> outputs = new LinkedHashMap<>();
+    Optional.ofNullable(trace).ifPresent(file -> outputs.put("--trace", file));
+    Optional.ofNullable(record).ifPresent(file -> outputs.put("--record", file));
+    Optional.ofNullable(report).ifPresent(file -> outputs.put("--report", file));
+    return outputs;
+  }
+
+  private ScenarioFile readScenario() throws BadInputException {
+    ScenarioFile file = ScenarioFile.read(scenario, services.parser(), model.value());
+    if (until != null) {
+      until.requireWithin(file.scenario().duration(), "--until");
+    }
+    return watching.options().profile().apply(file, console);
+  }
+
+  private RunRequest request(ScenarioFile file, long seed) {
+    OptionalLong untilNanos = until == null ? OptionalLong.empty() : OptionalLong.of(until.nanos());
+    return new RunRequest(file.scenario(), seed, List.of(), untilNanos);
+  }
+
+  private int runOne(ScenarioFile file) throws BadInputException, IOException {
+    RunRequest request = request(file, seeds.one);
+    RunListener judging = watching.read(file.scenario(), console);
+    Optional<Monitoring> monitoring = watching.of(request);
+    Optional<AlertWarnings> warnings = monitoring.flatMap(watching::warnings);
+    boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
+    Optional<RunOverview> overview =
+        isSummary || report != null
+            ? Optional.of(watching.overview(request, monitoring))
+            : Optional.empty();
+    RunFiles.requireWritable(file.file(), outputs());
+    RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.ofNullable(record));
+    FinishedRun run;
+    try (files) {
+      files.beginRecording(
+          file,
+          request,
+          services.version(),
+          watching.ruleFiles(),
+          watching.options().routingSource(),
+          watching.ignored());
+      long durationNanos = request.untilNanos().orElse(file.scenario().duration().toNanos());
+      List<RunListener> listeners =
+          files.and(new RunProgress(console, durationNanos, services.wallNanos()));
+      monitoring.ifPresent(listeners::add);
+      warnings.ifPresent(listeners::add);
+      overview.ifPresent(listeners::add);
+      listeners.add(judging);
+      run = finished(request, new Listeners(listeners));
+      files.end();
+    }
+    console.clearLive();
+    if (monitoring.isPresent()) {
+      run = watching.seenBy(monitoring.get(), run);
+      watching.keep(monitoring.get(), run.report().scenario(), seeds.one, console);
+    }
+    if (warnings.isPresent()) {
+      warnings.get().print(console, run.report().virtualNanos());
+    }
+    if (isSummary) {
+      summarize(run, overview.orElseThrow());
+    } else {
+      format.results(console, "").single(run);
+    }
+    if (report != null) {
+      Files.writeString(
+          report,
+          RunPage.render(
+              run.report(),
+              file.scenario().description(),
+              overview.orElseThrow(),
+              replayCommand() + " " + seeds.one));
+      console.err().println("report written to " + report);
+    }
+    return run.passed() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private void summarize(FinishedRun run, RunOverview overview) {
+    if (!run.alerts().episodes().isEmpty()) {
+      new TextResults(console, "").alerts(run.alerts());
+      console.out().println();
+    }
+    String again = replayCommand() + " " + seeds.one;
+    List<String> steps = new ArrayList<>(List.of(again + " --verbose"));
+    if (report == null) {
+      steps.add(again + " --report report.html");
+    }
+    long seconds = overview.incidentNanos(run.report().virtualNanos()) / SimTime.SECOND;
+    if (seconds > 0) {
+      String source =
+          " --scenario %s%s --seed %d --at %ds"
+              .formatted(
+                  Words.quoted(scenario.toString()),
+                  model.argument() + watching.options().profile().argument(),
+                  seeds.one,
+                  seconds);
+      steps.add(services.program() + " dashboard truth-health" + source);
+      steps.add(services.program() + " shell" + source);
+    }
+    new RunSummary(console, run, overview).print(steps);
+  }
+
+  private int sweep(ScenarioFile file, SeedRange range)
+      throws BadInputException, Sweep.RunFailedException, InterruptedException {
+    RunListener judging = watching.read(file.scenario(), console);
+    SweepSummary summary = new SweepSummary(range.count());
+    SweepOutput output = new SweepOutput(format.results(console, replayCommand()), summary);
+    SweepProgress progress = new SweepProgress(console, summary, services.wallNanos());
+    Thread sayWhatIsKnown = new Thread(output::close, "interrupted");
+    Runtime.getRuntime().addShutdownHook(sayWhatIsKnown);
+    try {
+      progress.show();
+      new Sweep(range, jobsOf(range))
+          .run(
+              seed -> finished(request(file, seed), judging),
+              run -> {
+                output.add(run);
+                progress.show();
+                return !console.out().checkError();
+              });
+    } finally {
+      output.close();
+      forget(sayWhatIsKnown);
+    }
+    return summary.isMet() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private FinishedRun finished(RunRequest request, RunListener listener) {
+    long beganNanos = services.wallNanos().getAsLong();
+    return new FinishedRun(
+        services.runner().run(request, listener), services.wallNanos().getAsLong() - beganNanos);
+  }
+
+  private int jobsOf(SeedRange range) {
+    int wanted = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+    return (int) Math.min(wanted, range.count());
+  }
+
+  private String replayCommand() {
+    return services.program()
+        + " run "
+        + Words.quoted(scenario.toString())
+        + model.argument()
+        + watching.arguments()
+        + (until == null ? "" : " --until " + until)
+        + " --seed";
+  }
+
+  private static void forget(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      // The process is ending by an interrupt, and the hook is at work already.
+    }
+  }
+}

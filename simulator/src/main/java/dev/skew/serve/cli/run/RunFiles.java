@@ -1,0 +1,153 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.simulation.Recording;
+import dev.skew.rehearse.simulation.RecordingWriter;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.cli.input.ScenarioFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The files that a run leaves behind, opened before it begins so that a bad path costs nothing. */
+final class RunFiles implements Closeable {
+
+  private final @Nullable TraceFile trace;
+  private final @Nullable Writer recordingOut;
+  private final @Nullable RecordingWriter recording;
+
+  private RunFiles(@Nullable TraceFile trace, @Nullable Writer recordingOut) {
+    this.trace = trace;
+    this.recordingOut = recordingOut;
+    this.recording = recordingOut == null ? null : new RecordingWriter(recordingOut);
+  }
+
+  /**
+   * Rejects outputs, given by option, that cannot be created or would overwrite another file of the
+   * run.
+   */
+  static void requireWritable(Path scenario, Map<String, Path> outputs) throws BadInputException {
+    Map<Path, String> users = new HashMap<>();
+    users.put(scenario.toAbsolutePath().normalize(), "SCENARIO");
+    for (Map.Entry<String, Path> output : outputs.entrySet()) {
+      String other = users.put(output.getValue().toAbsolutePath().normalize(), output.getKey());
+      if (other != null) {
+        throw new BadInputException(
+            other + " and " + output.getKey() + " name the same file; use two different files");
+      }
+    }
+    for (Path file : outputs.values()) {
+      if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+        continue; // Closing a named pipe would end its reader.
+      }
+      try {
+        Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+      } catch (IOException e) {
+        throw cannotWrite(file, e);
+      }
+    }
+  }
+
+  static RunFiles open(Optional<Path> trace, Optional<Path> record) throws BadInputException {
+    return new RunFiles(
+        trace.isPresent() ? openTrace(trace.get()) : null,
+        record.isPresent() ? openRecording(record.get()) : null);
+  }
+
+  /** What watches the run for these files, and one more. */
+  List<RunListener> and(RunListener other) {
+    List<RunListener> all = new ArrayList<>();
+    if (trace != null) {
+      all.add(trace);
+    }
+    if (recording != null) {
+      all.add(recording);
+    }
+    all.add(other);
+    return all;
+  }
+
+  void beginRecording(
+      ScenarioFile file,
+      RunRequest request,
+      String version,
+      RuleFiles rules,
+      Optional<SourceText> routing,
+      List<String> ignoredAlerts) {
+    if (recording != null) {
+      recording.begin(
+          new Recording(
+              version,
+              file.file().toString(),
+              file.text(),
+              request.seed(),
+              request.commands(),
+              request.untilNanos(),
+              List.of(),
+              Optional.empty(),
+              request.scenario().model(),
+              request.scenario().monitoring().source(),
+              rules.sources().stream()
+                  .map(each -> SourceText.ofRules(each.name(), each.text()))
+                  .toList(),
+              routing,
+              ignoredAlerts));
+    }
+  }
+
+  /** The run came to its end, and the recording is whole. */
+  void end() {
+    if (recording != null) {
+      recording.end();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (trace != null) {
+      trace.close();
+    }
+    if (recordingOut != null) {
+      recordingOut.close();
+    }
+  }
+
+  private static TraceFile openTrace(Path file) throws BadInputException {
+    try {
+      return new TraceFile(Files.newBufferedWriter(file));
+    } catch (IOException e) {
+      throw cannotWrite(file, e);
+    }
+  }
+
+  private static Writer openRecording(Path file) throws BadInputException {
+    try {
+      return Files.newBufferedWriter(file);
+    } catch (IOException e) {
+      throw cannotWrite(file, e);
+    }
+  }
+
+  private static BadInputException cannotWrite(Path file, IOException e) {
+    return new BadInputException(
+        file
+            + ": cannot be written: "
+            + (e instanceof NoSuchFileException
+                ? "its directory does not exist"
+                : InputFiles.reason(file, e)));
+  }
+}

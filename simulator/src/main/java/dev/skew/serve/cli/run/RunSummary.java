@@ -1,0 +1,247 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.rehearse.simulation.ClientTraffic;
+import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.report.Detection;
+import dev.skew.serve.report.InjectedFault;
+import dev.skew.serve.report.ReportText;
+import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.result.FinishedRun;
+import dev.skew.serve.result.Words;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The result of a run on one screen. */
+final class RunSummary {
+  static final int MAX_LINES = 45;
+
+  private static final String BLOCKS = "▁▂▃▄▅▆▇█";
+  private static final int SPARKLINE_WIDTH = 60;
+
+  private final Console console;
+  private final FinishedRun run;
+  private final Report report;
+  private final RunOverview overview;
+
+  RunSummary(Console console, FinishedRun run, RunOverview overview) {
+    this.console = console;
+    this.run = run;
+    this.report = run.report();
+    this.overview = overview;
+  }
+
+  /** Rows can be dropped to fit the screen; heading and notes cannot. */
+  private static final class Section {
+    private final String heading;
+    private final List<String> rows = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private int dropped;
+
+    Section(String heading) {
+      this.heading = heading;
+    }
+
+    Stream<String> lines() {
+      List<String> more =
+          dropped == 0 ? List.of() : List.of("  ... " + dropped + " more lines; see --verbose");
+      return Stream.of(List.of("", heading), rows, more, notes).flatMap(List::stream);
+    }
+  }
+
+  /** Prints the summary, followed by commands to try next. */
+  void print(List<String> nextSteps) {
+    Section next = section("Next steps");
+    nextSteps.forEach(step -> next.notes.add("  " + step));
+    List<Section> sections =
+        List.of(verdict(), faults(), alerts(), availability(), expectations(), next);
+    while (sections.stream().flatMap(Section::lines).skip(1).count() > MAX_LINES) {
+      Section longest =
+          Collections.max(sections, Comparator.comparingInt(each -> each.rows.size()));
+      longest.rows.remove(longest.rows.size() - 1);
+      longest.dropped++;
+    }
+    sections.stream().flatMap(Section::lines).skip(1).forEach(console.out()::println);
+    console.out().flush();
+  }
+
+  private Section section(String heading) {
+    return new Section(line(Paint.STRONG, heading));
+  }
+
+  private String line(Paint paint, String text) {
+    return console.paint(paint, console.fit(text));
+  }
+
+  private Section verdict() {
+    Section section =
+        new Section(
+            line(
+                run.passed() ? Paint.GOOD : Paint.WORST,
+                "%s, seed %d: %s%s"
+                    .formatted(
+                        report.scenario(),
+                        report.seed(),
+                        ReportText.verdict(report),
+                        ReportText.reasons(report))));
+    section.notes.add(
+        String.format(
+            Locale.ROOT,
+            "%s of virtual time in %.1f s, trace hash %s",
+            Words.shortClock(report.virtualNanos()),
+            run.wallNanos() / 1e9,
+            report.traceHash()));
+    return section;
+  }
+
+  private Section faults() {
+    List<InjectedFault> faults = overview.faults();
+    Section section = section("Faults and operator actions" + (faults.isEmpty() ? ": none" : ""));
+    overview
+        .failedCommands()
+        .forEach(failure -> section.rows.add(line(Paint.BAD, "  failed: " + failure)));
+    int width = faults.stream().mapToInt(fault -> fault.span().length()).max().orElse(1);
+    for (InjectedFault fault : faults) {
+      String command = fault.description().replaceFirst("chaos ", "");
+      if (fault.endNanos().isPresent() && !fault.isRepeated()) {
+        command = command.replaceFirst(" --duration \\S+", "");
+      }
+      String nodes = fault.nodes().isEmpty() ? "" : " [" + fault.nodes() + "]";
+      section.rows.add(
+          console.fit(
+              String.format(
+                  "  #%-2d %-" + width + "s  %s%s", fault.number(), fault.span(), command, nodes)));
+    }
+    return section;
+  }
+
+  private Section alerts() {
+    List<Detection> detections = overview.detections();
+    if (detections.isEmpty()) {
+      return section("Alerts: " + overview.withoutDetections());
+    }
+    int width =
+        2 + detections.stream().mapToInt(each -> each.alert().length()).reduce(4, Math::max);
+    String layout = "%-" + width + "s  %-8s %7s %9s  %s";
+    Section section =
+        section(String.format(layout, "Alerts", "severity", "fired", "resolved", "time to detect"));
+    for (Detection each : detections) {
+      section.rows.add(
+          console.fit(
+              String.format(
+                  layout,
+                  "  " + each.alert(),
+                  each.severity(),
+                  Words.shortClock(each.firedNanos()),
+                  each.resolved(),
+                  each.timeToDetect())));
+    }
+    if (overview.faults().size() > 1) {
+      section.notes.add(
+          line(
+              Paint.FAINT,
+              "  Measured from the latest fault before the alert, which may not be its cause."));
+    }
+    return section;
+  }
+
+  private Section availability() {
+    Map<String, ClientTraffic.Series> traffic = overview.traffic().byOperation();
+    if (traffic.isEmpty()) {
+      return section("Availability: no requests completed");
+    }
+    Section section =
+        section("Availability, 0:00 to " + Words.shortClock(overview.durationNanos()));
+    traffic.forEach(
+        (name, series) -> {
+          // Rounded down, so that 100 % means no failures.
+          double percent =
+              Math.floor(series.availability(0, ClientTraffic.INTERVALS) * 10_000) / 100;
+          section.notes.add(
+              String.format(Locale.ROOT, "  %-6s %s %6.2f %%", name, sparkline(series), percent));
+        });
+    return section;
+  }
+
+  /** A full block means that no request failed, and a blank that there was none. */
+  private static String sparkline(ClientTraffic.Series series) {
+    int step = ClientTraffic.INTERVALS / SPARKLINE_WIDTH;
+    StringBuilder line = new StringBuilder();
+    for (int from = 0; from < ClientTraffic.INTERVALS; from += step) {
+      double value = series.availability(from, from + step);
+      line.append(Double.isNaN(value) ? ' ' : BLOCKS.charAt((int) (value * (BLOCKS.length() - 1))));
+    }
+    return line.toString();
+  }
+
+  private Section expectations() {
+    List<ExpectationResult> all = report.expectations();
+    long skipped = all.stream().filter(each -> each.scope() == Scope.NO_SEED).count();
+    long met = all.stream().filter(each -> each.met() && each.scope() != Scope.NO_SEED).count();
+    Section section =
+        section(
+            "Expectations: "
+                + (all.isEmpty() ? "none" : met + " of " + all.size() + " met")
+                + (skipped == 0 ? "" : ", " + skipped + " skipped because the run ended early"));
+    for (ExpectationResult each : all) {
+      if (each.failsTheRun() || each.untested()) {
+        section.rows.add(line(Paint.BAD, "  " + ReportText.status(each) + ": " + each.what()));
+        each.reason().lines().limit(1).forEach(first -> addWrapped(section, first));
+      }
+    }
+    Set<String> invariants = new HashSet<>();
+    for (Report.ViolationReport each : report.violations()) {
+      if (invariants.add(each.invariant())) {
+        addFailure(
+            section,
+            each.invariant()
+                + " violated at "
+                + Words.clock(each.atNanos())
+                + (run.passed() ? " (allowed by the scenario)" : ""),
+            each.detail());
+      }
+    }
+    for (ExpectationResult each : all) {
+      if (!each.met() && each.scope() == Scope.SOME_SEED && !each.untested()) {
+        section.rows.add(console.fit("  not on this seed (try --seeds): " + each.what()));
+      }
+    }
+    for (Criterion each : report.criteria()) {
+      if (each.judgement() == Criterion.Judgement.NOT_MET) {
+        addFailure(section, "success criterion not met: " + each.title(), each.detail());
+      }
+    }
+    return section;
+  }
+
+  private void addFailure(Section section, String title, String detail) {
+    section.rows.add(line(Paint.BAD, "  " + title));
+    detail.lines().limit(1).forEach(first -> section.rows.add(console.fit("    " + first)));
+  }
+
+  /** Wraps instead of truncating, because a reason ends with its remedy. */
+  private void addWrapped(Section section, String text) {
+    String row = "   ";
+    for (String word : text.split(" ", -1)) {
+      String longer = row + " " + word;
+      if (row.isBlank() || console.fit(longer).equals(longer)) {
+        row = longer;
+      } else {
+        section.rows.add(console.fit(row));
+        row = "    " + word;
+      }
+    }
+    section.rows.add(console.fit(row));
+  }
+}

@@ -1,0 +1,244 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.search.Finding;
+import dev.skew.rehearse.search.NothingToSearchException;
+import dev.skew.rehearse.search.PromiseKind;
+import dev.skew.rehearse.search.Search;
+import dev.skew.rehearse.search.SearchJson;
+import dev.skew.rehearse.search.SearchRequest;
+import dev.skew.rehearse.search.SearchResult;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.cli.input.Watching;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/** Looks for faults that break a promise. */
+@Command(
+    name = "search",
+    description = {
+      "Find minimal fault schedules that violate a property.",
+      "",
+      "Injects different faults in each run, and shrinks each violation to a "
+          + "scenario and seed that reproduce it. With --rules, looks for alerting blind "
+          + "spots: SLO violations that last longer than --grace without a page."
+    })
+public final class SearchCommand implements Callable<Integer> {
+
+  private static final int RUNS_MAX = 1_000_000;
+  private static final int JOBS_MAX = 256;
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "SCENARIO",
+      arity = "0..1",
+      defaultValue = "plain-cluster",
+      description =
+          "Scenario file or built-in name; its timeline is ignored (default: "
+              + "${DEFAULT-VALUE}).")
+  private Path scenario = Path.of("");
+
+  @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
+
+  @Option(
+      names = "--promise",
+      paramLabel = "PROPERTY",
+      converter = PromiseConverter.class,
+      description =
+          "Property to check: invariant, service-level, medal or alert. Repeatable "
+              + "(default: alert with --rules or --routing, otherwise invariant and service-level).")
+  private List<PromiseKind> promises = List.of();
+
+  @Option(
+      names = "--grace",
+      paramLabel = "DURATION",
+      converter = Until.Converter.class,
+      defaultValue = "2m",
+      description = "Longest acceptable SLO violation without a page (default: ${DEFAULT-VALUE}).")
+  private Until grace = new Until(Duration.ofMinutes(2));
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      defaultValue = "2000",
+      description = "Number of fault schedules to run (default: ${DEFAULT-VALUE}).")
+  private int runs = 2000;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Parallel runs; does not affect the findings (default: number of CPUs).")
+  private @Nullable Integer jobs;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Seed for generating fault schedules (default: ${DEFAULT-VALUE}).")
+  private long seed = 1;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Write each finding's scenario to DIR instead of printing it.")
+  private @Nullable Path out;
+
+  @Mixin private ModelOption model = new ModelOption();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  public SearchCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException, IOException {
+    if (runs < 1 || runs > RUNS_MAX) {
+      throw new BadInputException(
+          "--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
+    }
+    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
+      throw new BadInputException(
+          "--jobs must be between 1 and %d, got %d".formatted(JOBS_MAX, jobs));
+    }
+    ScenarioFile file =
+        monitoring
+            .profile()
+            .apply(ScenarioFile.read(scenario, services.parser(), model.value()), console);
+    SearchRequest request = request(file);
+    if (out != null) {
+      createFolder(out);
+    }
+    SearchResult result = search(request, file);
+    return result.passed() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private void write(SearchRequest request, SearchResult result) {
+    if (out != null) {
+      for (Finding each : result.findings()) {
+        try {
+          Files.writeString(out.resolve(each.name() + ".yaml"), each.scenario());
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+    if (format.isJson()) {
+      new JsonResults(console.out(), "").line(json -> SearchJson.write(json, result));
+    } else {
+      new SearchText(console, request, out, replay(request)).write(result);
+    }
+  }
+
+  private SearchRequest request(ScenarioFile file) throws BadInputException {
+    List<Path> rules = monitoring.rulePaths();
+    Path routing = monitoring.routingPath();
+    Set<PromiseKind> wanted = EnumSet.noneOf(PromiseKind.class);
+    wanted.addAll(promises);
+    if (wanted.isEmpty()) {
+      wanted.addAll(PromiseKind.usual(!rules.isEmpty() || routing != null));
+    }
+    boolean isWatched = wanted.stream().anyMatch(PromiseKind::needsPager);
+    if (!isWatched && (!rules.isEmpty() || routing != null)) {
+      throw new BadInputException(
+          (rules.isEmpty() ? "--routing" : "--rules")
+              + " requires --promise alert or --promise medal");
+    }
+    if (isWatched) {
+      grace.requireWithin(file.scenario().duration(), "--grace");
+    }
+    RuleFiles files = isWatched ? monitoring.rules(file.scenario(), console) : RuleFiles.NONE;
+
+    return new SearchRequest(
+        file.file().toString(),
+        file.text(),
+        wanted,
+        files.groups(),
+        rules.isEmpty()
+            ? "the built-in rules"
+            : rules.stream()
+                .map(each -> String.valueOf(each.getFileName()))
+                .collect(Collectors.joining(" and ")),
+        grace.sinceStart(),
+        runs,
+        seed,
+        Watching.routing(monitoring, file.scenario(), console));
+  }
+
+  private SearchResult search(SearchRequest request, ScenarioFile file) throws BadInputException {
+    int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+    try (Threads crew = new Threads(threads);
+        SearchProgress progress =
+            new SearchProgress(
+                console, runs, services.wallNanos(), result -> write(request, result))) {
+      SearchResult result =
+          Search.run(request, file.scenario(), services.runner(), crew, progress::show);
+      progress.end(result);
+      return result;
+    } catch (NothingToSearchException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+    }
+  }
+
+  private SearchText.Replay replay(SearchRequest request) {
+    return new SearchText.Replay(
+        services.program(),
+        (request.rules().isEmpty() ? "" : " --alerts") + monitoring.arguments());
+  }
+
+  private static void createFolder(Path folder) throws BadInputException {
+    boolean isThere;
+    try {
+      isThere = Files.isWritable(Files.createDirectories(folder));
+    } catch (IOException e) {
+      isThere = false;
+    }
+    if (!isThere) {
+      throw new BadInputException("--out: %s is not a writable directory".formatted(folder));
+    }
+  }
+
+  /** Reads a promise's name and refuses others in the user's words. */
+  static final class PromiseConverter implements ITypeConverter<PromiseKind> {
+
+    @Override
+    public PromiseKind convert(String text) {
+      return PromiseKind.of(text)
+          .orElseThrow(
+              () ->
+                  new TypeConversionException(
+                      "unknown property '" + text + "'; expected one of " + PromiseKind.LABELS));
+    }
+  }
+}

@@ -1,0 +1,238 @@
+package dev.skew.serve.cli.scenario;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.FileKind;
+import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.ProfileOption;
+import dev.skew.serve.result.CheckedRules;
+import dev.skew.serve.result.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Reads files that people write, and lists everything that is wrong with them. */
+@Command(
+    name = "check",
+    description = {
+      "Validate scenarios, alert rules and other files without running them.",
+      "",
+      "Each error is reported with its file, line, column and field. The type of a file is detected"
+          + " from its top-level keys. Alert rules are also linted for valid expressions that always"
+          + " fire or can never fire. The exit code is 2 for errors and 1 for lint findings only.",
+      "",
+      "Rule files form one set. The command reports which alerts Skew can exercise, a profile that"
+          + " matches more of them, and, with an Alertmanager configuration, the alerts that reach"
+          + " no one. These reports do not affect the exit code."
+    })
+public final class CheckCommand implements Callable<Integer> {
+
+  private static final Set<String> KINDS = Set.of("rules", "scenario");
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "0..*",
+      description =
+          "Scenarios, rules, rule tests, Alertmanager configurations, profiles, decisions or"
+              + " runbooks, as files, directories or built-in names."
+              + " May be preceded by the word rules or scenario.")
+  private List<Path> files = List.of();
+
+  @Option(names = "--rules", paramLabel = "FILE", description = "Same as a FILE argument.")
+  private List<Path> rules = List.of();
+
+  @Option(
+      names = {"--routing", "--alertmanager"},
+      paramLabel = "FILE",
+      description = "Alertmanager configuration through which to route the alerts.")
+  private @Nullable Path routing;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "List every alert.")
+  private boolean verbose;
+
+  @Mixin private ProfileOption profileOption = new ProfileOption();
+
+  @Mixin private ModelOption model = new ModelOption();
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  @Option(
+      names = "--scrape",
+      paramLabel = "T",
+      description = "Scrape interval assumed by the rule linter (default: the profile's, or 15s).")
+  private @Nullable String scrape;
+
+  public CheckCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    CheckInputs inputs = new CheckInputs(named(), routing);
+    MonitoringProfile profile = profile(inputs);
+    List<CheckedFile> checked = check(inputs, profile);
+    CheckedRules set =
+        new CheckedRules(checked.stream().flatMap(each -> each.rules().stream()).toList(), profile);
+    inputs
+        .ignored()
+        .forEach(
+            file -> console.err().println("note: " + file + ": ignored; unknown type of file"));
+    if (format.isJson()) {
+      checked.forEach(
+          each -> new JsonResults(console.out(), "").line(json -> write(json, each, set)));
+    } else {
+      checked.forEach(this::write);
+      set.printCoverage(console.out(), verbose);
+      for (CheckedFile each : checked) {
+        each.routing()
+            .ifPresent(
+                read ->
+                    set.printDelivery(
+                        console.out(), each.file(), read, System.currentTimeMillis(), verbose));
+      }
+    }
+    int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
+    int findings = checked.stream().mapToInt(each -> each.findings().size()).sum();
+    console.out().flush();
+    if (problems > 0 && !format.isJson()) {
+      console.err().println(Words.count(problems, "problem"));
+    }
+    return problems > 0 ? ExitCode.BAD_INPUT : findings > 0 ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile)
+      throws BadInputException {
+    long scrapeMillis = scrapeMillis(profile);
+    List<CheckedFile> checked = new ArrayList<>();
+    for (CheckInputs.Input input : inputs.all()) {
+      checked.add(CheckedFile.check(input, services.parser(), model.value(), profile));
+    }
+    List<RuleGroup> groups =
+        checked.stream()
+            .flatMap(each -> each.rules().stream())
+            .flatMap(file -> file.groups().stream())
+            .toList();
+    LintContext context = ReferenceSeries.lintContext(groups, profile, scrapeMillis);
+    return checked.stream()
+        .map(each -> each.withFindings(file -> RuleLint.findings(file, context)))
+        .toList();
+  }
+
+  /** The profile of the option, or else the only one among the files. */
+  private MonitoringProfile profile(CheckInputs inputs) throws BadInputException {
+    List<CheckInputs.Input> found =
+        inputs.all().stream().filter(each -> each.kind() == FileKind.PROFILE).toList();
+    boolean hasRules = inputs.all().stream().anyMatch(each -> each.kind() == FileKind.RULES);
+    if (profileOption.isGiven()) {
+      return profileOption.apply(ReferenceSeries.scenario(), console).monitoring();
+    }
+    if (found.size() != 1 || !hasRules) {
+      return MonitoringProfile.DEFAULT;
+    }
+    try {
+      MonitoringProfile profile =
+          MonitoringProfile.read(found.get(0).file().toString(), found.get(0).text());
+      console.err().println("note: checking the rules with --profile " + found.get(0).file());
+      return profile;
+    } catch (BadFileException e) {
+      return MonitoringProfile.DEFAULT; // the problems are reported with the file
+    }
+  }
+
+  /** Files tell by themselves what they are; who says it as well is right too. */
+  private List<Path> named() throws BadInputException {
+    List<Path> all = Stream.concat(files.stream(), rules.stream()).toList();
+    if (all.isEmpty() && routing == null) {
+      throw new BadInputException("missing FILE; name a file, directory or built-in to check");
+    }
+    boolean isKind =
+        all.size() > 1 && KINDS.contains(all.get(0).toString()) && !Files.exists(all.get(0));
+    return isKind ? all.subList(1, all.size()) : all;
+  }
+
+  private long scrapeMillis(MonitoringProfile profile) throws BadInputException {
+    if (scrape == null) {
+      return profile.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
+    }
+    try {
+      return Durations.parse(scrape);
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException("--scrape must be a duration such as 15s, got " + scrape);
+    }
+  }
+
+  private void write(CheckedFile checked) {
+    checked.problems().forEach(console.err()::println);
+    checked.notes().forEach(note -> console.out().println("note: " + note));
+    checked
+        .rules()
+        .ifPresent(
+            file -> file.skipped().forEach(rule -> console.out().println("warning: " + rule)));
+    checked.findings().forEach(console.out()::println);
+    if (checked.isFine()) {
+      console.out().println(checked.file() + ": " + console.paint(Console.Paint.GOOD, "ok"));
+    }
+  }
+
+  private static void write(JsonGenerator json, CheckedFile checked, CheckedRules set)
+      throws IOException {
+    json.writeStringField("file", checked.file().toString());
+    json.writeArrayFieldStart("problems");
+    for (String problem : checked.problems()) {
+      json.writeString(problem);
+    }
+    json.writeEndArray();
+    json.writeArrayFieldStart("findings");
+    for (Finding finding : checked.findings()) {
+      json.writeStartObject();
+      json.writeStringField("check", finding.check());
+      json.writeNumberField("line", finding.problem().line());
+      json.writeNumberField("column", finding.problem().column());
+      json.writeStringField("field", finding.problem().path());
+      json.writeStringField("reason", finding.problem().message());
+      json.writeStringField("better", finding.better());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    if (!checked.notes().isEmpty()) {
+      json.writeFieldName("notes");
+      json.writeArray(checked.notes().toArray(String[]::new), 0, checked.notes().size());
+    }
+    if (checked.rules().isPresent()) {
+      set.writeCoverage(json, checked.rules().get());
+    }
+    if (checked.routing().isPresent()) {
+      set.writeDelivery(json, checked.routing().get(), System.currentTimeMillis());
+    }
+  }
+}

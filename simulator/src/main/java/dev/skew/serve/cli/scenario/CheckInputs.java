@@ -1,0 +1,103 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.FileKind;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.RuleDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the files and directories of {@code skew check}, each file once. */
+final class CheckInputs {
+
+  private static final int MAX_TOTAL_CHARACTERS = 32 << 20;
+
+  /** A file of no other kind is taken for a scenario, which in a directory needs evidence. */
+  private static final Pattern SCENARIO_KEY =
+      Pattern.compile("^(topology|timeline|expect) *:", Pattern.MULTILINE);
+
+  /** A file's text, or the problems that kept it from being read. */
+  record Input(Path file, String text, FileKind kind, List<String> problems) {}
+
+  private final List<Input> inputs = new ArrayList<>();
+  private final List<Path> ignored = new ArrayList<>();
+  private final Set<Path> visited = new HashSet<>();
+  private long characters;
+
+  CheckInputs(List<Path> arguments, @Nullable Path routing) throws BadInputException {
+    for (Path argument : arguments) {
+      if (Files.isDirectory(argument)) {
+        addDirectory(argument);
+      } else {
+        add(read(argument));
+      }
+    }
+    if (routing != null) {
+      Input input = read(routing);
+      add(new Input(routing, input.text(), FileKind.ROUTING, input.problems()));
+    }
+  }
+
+  List<Input> all() {
+    return inputs;
+  }
+
+  /** Files in directories that are of no known kind. */
+  List<Path> ignored() {
+    return ignored;
+  }
+
+  private void addDirectory(Path directory) throws BadInputException {
+    boolean hasInput = false;
+    for (Path file : RuleDirectory.files(directory)) {
+      Input input = read(file);
+      if (input.problems().isEmpty()
+          && input.kind() == FileKind.SCENARIO
+          && !SCENARIO_KEY.matcher(input.text()).find()) {
+        ignored.add(file);
+      } else {
+        add(input);
+        hasInput = true;
+      }
+    }
+    if (!hasInput) {
+      add(
+          failed(
+              directory,
+              List.of(
+                  directory
+                      + ": nothing to check; expected rules, scenarios or other Skew input files")));
+    }
+  }
+
+  private void add(Input input) throws BadInputException {
+    if (visited.add(input.file().toAbsolutePath().normalize())) {
+      inputs.add(input);
+      characters += input.text().length();
+    }
+    if (characters > MAX_TOTAL_CHARACTERS) {
+      throw new BadInputException(
+          "%s: the files exceed %d characters in total; name fewer files"
+              .formatted(input.file(), MAX_TOTAL_CHARACTERS));
+    }
+  }
+
+  private static Input read(Path file) {
+    try {
+      String text = InputFiles.anyText(file);
+      return new Input(file, text, FileKind.of(text), List.of());
+    } catch (BadInputException e) {
+      return failed(file, e.problems());
+    }
+  }
+
+  private static Input failed(Path file, List<String> problems) {
+    return new Input(file, "", FileKind.SCENARIO, problems);
+  }
+}

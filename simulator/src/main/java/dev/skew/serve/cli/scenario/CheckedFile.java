@@ -1,0 +1,99 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.ruletest.RuleTestFile;
+import dev.skew.rehearse.ledger.Decision;
+import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ProfileWarnings;
+import dev.skew.rehearse.shell.Shell;
+import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Services;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What there is to say of a file.
+ *
+ * @param problems for which it cannot be used
+ * @param findings of rules that can be used, and do not do what they seem to
+ * @param notes that do not affect the exit code
+ */
+record CheckedFile(
+    Path file,
+    List<String> problems,
+    List<Finding> findings,
+    List<String> notes,
+    Optional<RuleFile> rules,
+    Optional<Routing> routing) {
+
+  private CheckedFile(Path file, List<String> problems, List<String> notes) {
+    this(file, problems, List.of(), notes, Optional.empty(), Optional.empty());
+  }
+
+  /** Reads a file of any kind. Rules are linted later, as a set. */
+  static CheckedFile check(
+      CheckInputs.Input input,
+      Services.ScenarioParser scenarios,
+      @Nullable Model model,
+      MonitoringProfile profile) {
+    Path file = input.file();
+    if (!input.problems().isEmpty()) {
+      return new CheckedFile(file, input.problems(), List.of());
+    }
+    String name = file.toString();
+    String text = input.text();
+    try {
+      List<String> notes = new ArrayList<>();
+      Optional<RuleFile> rules = Optional.empty();
+      Optional<Routing> routing = Optional.empty();
+      switch (input.kind()) {
+        case RULES -> {
+          rules = Optional.of(RuleFile.read(name, text, profile.dialect()));
+          notes.addAll(rules.get().notes());
+          // Rendered Helm output can hold both.
+          if (Routing.isConfiguration(text)) {
+            routing = Optional.of(Routing.read(name, text));
+          }
+        }
+        case RULE_TESTS -> RuleTestFile.read(name, text, profile.mode());
+        case ROUTING -> routing = Optional.of(Routing.read(name, text));
+        case PROFILE ->
+            ProfileWarnings.of(
+                    ReferenceSeries.scenario().withMonitoring(MonitoringProfile.read(name, text)))
+                .forEach(warning -> notes.add(name + ": " + warning));
+        case DECISION -> Decision.read(name, text);
+        case RUNBOOK -> Runbook.read(name, text, Shell::complaintOn);
+        case SCENARIO ->
+            ProfileWarnings.of(scenarios.parse(name, text, model))
+                .forEach(warning -> notes.add(name + ": " + warning));
+      }
+      routing.ifPresent(read -> read.notes().forEach(note -> notes.add(note.toString())));
+      return new CheckedFile(file, List.of(), List.of(), notes, rules, routing);
+    } catch (BadInputException e) {
+      return new CheckedFile(file, e.problems(), List.of());
+    } catch (BadFileException e) {
+      return new CheckedFile(
+          file, e.problems().stream().map(Problem::toString).toList(), List.of());
+    }
+  }
+
+  CheckedFile withFindings(Function<RuleFile, List<Finding>> lint) {
+    return new CheckedFile(
+        file, problems, rules.map(lint).orElse(List.of()), notes, rules, routing);
+  }
+
+  boolean isFine() {
+    return problems.isEmpty() && findings.isEmpty();
+  }
+}

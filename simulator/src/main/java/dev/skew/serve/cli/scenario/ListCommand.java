@@ -1,0 +1,158 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.kernel.text.Nearest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JsonResults;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.BuiltIns;
+import dev.skew.serve.cli.input.InputFiles;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Lists the built-in files. */
+@Command(
+    name = "list",
+    description = {
+      "List built-in scenarios, drills, rules and other files.",
+      "",
+      "Commands accept these names in place of a file. The part after the last slash is enough if"
+          + " it is unique. A file in the working directory takes precedence."
+    })
+public final class ListCommand implements Callable<Integer> {
+  private static final String DRILLS = "drills";
+  private static final String INCIDENTS = "incidents";
+  private static final Pattern TITLE = Pattern.compile("(?m)^(?:symptom|decision): *\"?(.*?)\"?$");
+
+  private final Services services;
+  private final Console console;
+
+  @Parameters(
+      paramLabel = "KIND",
+      arity = "0..*",
+      description =
+          "scenarios, drills, incidents, rules, rule-tests, profiles, runbooks, decisions, scripts,"
+              + " timelines or all (default: scenarios, drills and rules).")
+  private List<String> kinds = List.of("scenarios", DRILLS, "rules");
+
+  @Mixin private TextOrJson format = new TextOrJson();
+
+  public ListCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    Map<String, List<BuiltIns.Entry>> sections = new LinkedHashMap<>();
+    for (String kind : kinds.contains("all") ? allKinds() : kinds) {
+      sections.put(kind, entries(kind));
+    }
+    for (Map.Entry<String, List<BuiltIns.Entry>> section : sections.entrySet()) {
+      if (format.isJson()) {
+        writeJson(section.getKey(), section.getValue());
+      } else {
+        writeText(section.getKey(), section.getValue());
+      }
+    }
+    return ExitCode.MET;
+  }
+
+  private static List<String> allKinds() {
+    List<String> all = new ArrayList<>(BuiltIns.Kind.labels());
+    all.addAll(1, List.of(DRILLS, INCIDENTS));
+    return all;
+  }
+
+  private static List<BuiltIns.Entry> entries(String kind) throws BadInputException {
+    if (kind.equals(DRILLS)) {
+      return drills();
+    }
+    if (kind.equals(INCIDENTS)) {
+      return BuiltIns.all(BuiltIns.Kind.SCENARIO).stream()
+          .filter(entry -> entry.name().startsWith(INCIDENTS + "/"))
+          .toList();
+    }
+    return BuiltIns.all(
+        BuiltIns.Kind.parse(kind)
+            .orElseThrow(
+                () ->
+                    new BadInputException(
+                        "unknown kind " + kind + Nearest.hint(kind, allKinds()))));
+  }
+
+  /** The scenarios that have a reference script. A variant in {@code drills/} takes precedence. */
+  private static List<BuiltIns.Entry> drills() {
+    Map<String, BuiltIns.Entry> scenarios = new HashMap<>();
+    BuiltIns.all(BuiltIns.Kind.SCENARIO).forEach(entry -> scenarios.put(entry.name(), entry));
+    return BuiltIns.all(BuiltIns.Kind.SCRIPT).stream()
+        .flatMap(
+            script ->
+                Stream.of(DRILLS + "/" + script.name(), script.name())
+                    .map(scenarios::get)
+                    .filter(Objects::nonNull)
+                    .limit(1))
+        .toList();
+  }
+
+  private void writeText(String kind, List<BuiltIns.Entry> entries) throws BadInputException {
+    console.out().println(console.paint(Console.Paint.STRONG, kind + " (" + entries.size() + ")"));
+    int width = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(1);
+    for (BuiltIns.Entry entry : entries) {
+      console
+          .out()
+          .println(
+              console.fit(
+                  String.format("  %-" + width + "s  %s", entry.name(), summary(entry))
+                      .stripTrailing()));
+    }
+    console.out().println();
+  }
+
+  private void writeJson(String kind, List<BuiltIns.Entry> entries) throws BadInputException {
+    for (BuiltIns.Entry entry : entries) {
+      String summary = summary(entry);
+      new JsonResults(console.out(), "")
+          .line(
+              json -> {
+                json.writeStringField("kind", kind);
+                json.writeStringField("name", entry.name());
+                json.writeStringField("summary", summary);
+                json.writeStringField("file", entry.file().toString());
+              });
+    }
+  }
+
+  /** The first sentence of the description, title or leading comment. */
+  private String summary(BuiltIns.Entry entry) throws BadInputException {
+    String text = InputFiles.text(entry.file(), "a built-in file");
+    Matcher title = TITLE.matcher(text);
+    String description;
+    if (entry.kind() == BuiltIns.Kind.SCENARIO) {
+      description = services.parser().parse(entry.file().toString(), text, null).description();
+    } else if (title.find()) {
+      description = title.group(1);
+    } else {
+      description =
+          text.lines()
+              .takeWhile(line -> line.startsWith("#"))
+              .map(line -> line.substring(1))
+              .collect(Collectors.joining());
+    }
+    return description.strip().replaceAll("\\s+", " ").replaceFirst("\\.( .*)?$", "");
+  }
+}

@@ -1,0 +1,74 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.kernel.text.Nearest;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.input.BuiltIns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints a built-in file. */
+@Command(
+    name = "show",
+    description = {
+      "Print a built-in scenario, rule file or other file.",
+      "",
+      "Redirect the output to get a copy to edit: skew show truth-crisis > crisis.yaml"
+    })
+public final class ShowCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(paramLabel = "NAME", description = "A name from skew list.")
+  private String name = "";
+
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description =
+          "scenario, rules, rule-tests, profile, runbook, decision, script or timeline (default:"
+              + " the first of these that has the name).")
+  private @Nullable String kind;
+
+  public ShowCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException, IOException {
+    List<BuiltIns.Kind> kinds = kinds();
+    Optional<Path> file = BuiltIns.find(name, kinds);
+    if (file.isEmpty()) {
+      String hint =
+          BuiltIns.suggest(name, kinds)
+              .map(nearest -> "did you mean " + nearest + "?")
+              .orElse("see skew list all");
+      throw new BadInputException(name + ": no such built-in; " + hint);
+    }
+    Files.copy(file.get(), console.out());
+    return ExitCode.MET;
+  }
+
+  private List<BuiltIns.Kind> kinds() throws BadInputException {
+    String word = kind;
+    if (word == null) {
+      return List.of(BuiltIns.Kind.values());
+    }
+    return List.of(
+        BuiltIns.Kind.parse(word)
+            .orElseThrow(
+                () ->
+                    new BadInputException(
+                        "--kind: unknown kind "
+                            + word
+                            + Nearest.hint(word, BuiltIns.Kind.labels()))));
+  }
+}

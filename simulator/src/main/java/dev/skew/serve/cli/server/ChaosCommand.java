@@ -1,0 +1,49 @@
+package dev.skew.serve.cli.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Breaks or mends a sandbox that runs on a server. */
+@Command(
+    name = "chaos",
+    description = {
+      "Inject or clear a fault in a sandbox on a server.",
+      "",
+      "The syntax is the same as in a scenario's timeline, for example: skew chaos network"
+          + " partition --nodes 40%%. See docs/faults.md for all faults."
+    })
+public final class ChaosCommand implements Callable<Integer> {
+
+  private final Console console;
+
+  @Mixin private RemoteOptions remote = new RemoteOptions();
+
+  @Parameters(paramLabel = "ARG", arity = "1..*", description = "Fault command and its options.")
+  private List<String> words = List.of();
+
+  public ChaosCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    String line = "chaos " + String.join(" ", words);
+    JsonNode done =
+        remote.open(System.getenv(), console).post("/commands", Map.of("command", line));
+    for (JsonNode each : done.path("outcome")) {
+      String nodes = each.path("nodes").asText();
+      String told = each.path("reason").asText(each.path("answer").asText(nodes));
+      console.out().println(each.path("command").asText() + (told.isEmpty() ? "" : ": " + told));
+    }
+    console.out().flush();
+    return done.path("refused").asBoolean() ? ExitCode.FAILED : ExitCode.MET;
+  }
+}

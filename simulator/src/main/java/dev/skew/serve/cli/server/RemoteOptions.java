@@ -1,0 +1,88 @@
+package dev.skew.serve.cli.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import java.net.URI;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A sandbox that runs on a server. */
+public final class RemoteOptions {
+
+  private static final String USUAL_SERVER = "http://127.0.0.1:8321";
+
+  @Option(
+      names = "--server",
+      paramLabel = "URL",
+      description = "URL of a Skew server (default: SKEW_SERVER, or " + USUAL_SERVER + ").")
+  private @Nullable URI server;
+
+  @Option(
+      names = "--sandbox",
+      paramLabel = "ID",
+      description = "Sandbox ID (default: SKEW_SANDBOX, or the server's only sandbox).")
+  private @Nullable String sandbox;
+
+  @Option(
+      names = "--token",
+      paramLabel = "TOKEN",
+      description = "Server or sandbox token (default: SKEW_TOKEN).")
+  private @Nullable String token;
+
+  private boolean diverged;
+
+  /** Whether somebody means a server. */
+  public boolean isNamed() {
+    return server != null || sandbox != null;
+  }
+
+  /** The sandbox that is meant. */
+  public RemoteSandbox open(Map<String, String> environment, Console console)
+      throws BadInputException {
+    String id = sandbox == null ? environment.get("SKEW_SANDBOX") : sandbox;
+    RemoteSandbox whole = openServer(environment, console);
+    return whole.inside(id == null ? only(whole) : id);
+  }
+
+  /** The server alone, for what is about no sandbox. */
+  public RemoteSandbox openServer(Map<String, String> environment, Console console)
+      throws BadInputException {
+    URI address = server;
+    if (address == null) {
+      address = URI.create(environment.getOrDefault("SKEW_SERVER", USUAL_SERVER));
+    }
+    if (address.getHost() == null) {
+      throw new BadInputException(
+          "--server must be a URL such as " + USUAL_SERVER + ", got " + address);
+    }
+    String shown = token == null ? environment.getOrDefault("SKEW_TOKEN", "") : token;
+    return new RemoteSandbox(address, shown, "", text -> warnOnce(text, console));
+  }
+
+  private void warnOnce(String divergence, Console console) {
+    if (!diverged) {
+      console.err().println("warning: " + divergence);
+    }
+    diverged = true;
+  }
+
+  /** Whether the server has reported that the sandbox diverged from its stored history. */
+  public boolean hasDiverged() {
+    return diverged;
+  }
+
+  private static String only(RemoteSandbox server) throws BadInputException {
+    JsonNode all = server.get("/api/sandboxes").path("sandboxes");
+    if (all.size() != 1) {
+      throw new BadInputException(
+          all.isEmpty()
+              ? "the server has no sandboxes; create one in the web UI or with POST"
+                  + " /api/sandboxes"
+              : "the server has %d sandboxes; select one, for example --sandbox %s"
+                  .formatted(all.size(), all.get(all.size() - 1).path("id").asText()));
+    }
+    return all.get(0).path("id").asText();
+  }
+}

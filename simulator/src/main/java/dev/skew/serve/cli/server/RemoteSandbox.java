@@ -1,0 +1,113 @@
+package dev.skew.serve.cli.server;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.skew.serve.cli.console.BadInputException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Asks a server.
+ *
+ * @param token empty for none
+ * @param base what stands before the paths that are asked for
+ * @param onDivergence receives the divergence header of each response that has one
+ */
+public record RemoteSandbox(URI server, String token, String base, Consumer<String> onDivergence) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  public RemoteSandbox inside(String id) {
+    return new RemoteSandbox(server, token, "/api/sandboxes/" + id, onDivergence);
+  }
+
+  public JsonNode get(String path) throws BadInputException {
+    return ask(request(path).GET().build());
+  }
+
+  public String text(String path) throws BadInputException {
+    return send(request(path).GET().build());
+  }
+
+  /** The same as a text of a content type that the server has to offer. */
+  public String text(String path, String contentType) throws BadInputException {
+    return send(request(path).header("Accept", contentType).GET().build());
+  }
+
+  /**
+   * Sends an object.
+   *
+   * @throws BadInputException with the server's reason when it refuses
+   */
+  public JsonNode post(String path, Map<String, ?> body) throws BadInputException {
+    try {
+      return ask(
+          request(path).POST(BodyPublishers.ofString(JSON.writeValueAsString(body))).build());
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Puts a text in the place of another one. */
+  public JsonNode put(String path, String text) throws BadInputException {
+    return ask(request(path).PUT(BodyPublishers.ofString(text)).build());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(server.resolve(base + path)).timeout(PATIENCE);
+    return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
+  }
+
+  private JsonNode ask(HttpRequest request) throws BadInputException {
+    return read(send(request));
+  }
+
+  private String send(HttpRequest request) throws BadInputException {
+    try {
+      HttpResponse<String> response =
+          HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+      response.headers().firstValue("X-Skew-Divergence").ifPresent(onDivergence);
+      if (response.statusCode() >= 400) {
+        throw new BadInputException(reasons(response.statusCode(), read(response.body())));
+      }
+      return response.body();
+    } catch (IOException e) {
+      throw new BadInputException(
+          "cannot connect to " + server + "; start a server with skew serve");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BadInputException("interrupted");
+    }
+  }
+
+  private static JsonNode read(String body) {
+    try {
+      return JSON.readTree(body);
+    } catch (JsonProcessingException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private static List<String> reasons(int status, JsonNode problem) {
+    List<String> reasons = new ArrayList<>();
+    problem.path("problems").forEach(each -> reasons.add(each.asText()));
+    if (reasons.isEmpty()) {
+      String told = problem.path("detail").asText(problem.path("error").asText());
+      reasons.add(told.isEmpty() ? "the server returned HTTP " + status : told);
+    }
+    return reasons;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.skew.serve.cli.server;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.http.Server;
+import dev.skew.serve.journal.JournalException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shares sandboxes over HTTP. */
+@Command(
+    name = "serve",
+    description = {
+      "Start the server for the web UI and the HTTP API.",
+      "",
+      "Settings are read from flags, then from --config, then from environment variables such as"
+          + " SKEW_PORT; the first one wins. The API reference is served at /docs."
+    })
+public final class ServeCommand implements Callable<Integer> {
+
+  private final Services services;
+  private final Console console;
+
+  @Option(
+      names = "--host",
+      paramLabel = "HOST",
+      description = "Address to listen on (default: 127.0.0.1).")
+  private @Nullable String host;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Port to listen on; 0 picks a free port (default: 8321).")
+  private @Nullable Integer port;
+
+  @Option(
+      names = "--token",
+      paramLabel = "TOKEN",
+      description =
+          "Bearer token with full access; required for a non-loopback address. Prefer"
+              + " SKEW_TOKEN, which is not visible in the process list.")
+  private @Nullable String token;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "Directory for the journal (default: ./skew-data).")
+  private @Nullable Path data;
+
+  @Option(
+      names = "--scenarios",
+      paramLabel = "DIR",
+      description = "Directory of scenarios to serve (default: the built-in scenarios).")
+  private @Nullable Path scenarios;
+
+  @Option(
+      names = "--runbooks",
+      paramLabel = "DIR",
+      description = "Directory of runbooks to serve in addition to the built-in ones.")
+  private @Nullable Path runbooks;
+
+  @Option(
+      names = "--cluster",
+      description = "Form a cluster with all servers that use the same PostgreSQL journal.")
+  private boolean isInCluster;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Configuration file in HOCON format.")
+  private @Nullable Path file;
+
+  public ServeCommand(Services services, Console console) {
+    this.services = services;
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws BadInputException {
+    System.setProperty("logback.configurationFile", "logback-server.xml");
+    keepThreads();
+    Server server = start();
+    console.out().printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
+    console.out().flush();
+    server.whenTerminated().toCompletableFuture().join();
+    Optional<String> complaint = server.complaint();
+    if (complaint.isPresent()) {
+      throw new BadInputException(complaint.get());
+    }
+    return ExitCode.MET;
+  }
+
+  /**
+   * With two processors or fewer the JDK starts a thread for each step of a {@link
+   * java.util.concurrent.CompletableFuture}, unless it is told to have two that stay.
+   */
+  private static void keepThreads() {
+    if (Runtime.getRuntime().availableProcessors() <= 2) {
+      System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
+    }
+  }
+
+  private Server start() throws BadInputException {
+    try {
+      return Server.start(config(), services.version()).toCompletableFuture().join();
+    } catch (JournalException | ConfigException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    } catch (CompletionException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new BadInputException("cannot listen: " + cause.getMessage());
+    }
+  }
+
+  private Config config() throws BadInputException {
+    Map<String, Object> given = new LinkedHashMap<>();
+    put(given, "skew.http.interface", host);
+    put(given, "skew.http.port", port);
+    put(given, "skew.http.token", token);
+    put(given, "skew.journal.folder", data);
+    put(given, "skew.scenarios", scenarios);
+    put(given, "skew.runbooks", runbooks);
+    put(given, "skew.cluster.enabled", isInCluster ? true : null);
+    Config named = ConfigFactory.empty();
+    if (file != null) {
+      if (!Files.isReadable(file)) {
+        throw new BadInputException(file + ": cannot read the configuration file");
+      }
+      named = ConfigFactory.parseFile(file.toFile());
+    }
+    return ConfigFactory.parseMap(given, "the command line")
+        .withFallback(preferUserScenarios(named, ConfigFactory.load(named)));
+  }
+
+  /**
+   * The launcher passes the built-in scenarios as a system property, which would otherwise override
+   * both the configuration file and the environment.
+   */
+  static Config preferUserScenarios(Config file, Config loaded) {
+    return file.withFallback(ConfigFactory.parseString("skew.scenarios = ${?SKEW_SCENARIOS}"))
+        .withFallback(loaded)
+        .resolve()
+        .withOnlyPath("skew.scenarios")
+        .withFallback(loaded);
+  }
+
+  private static void put(Map<String, Object> given, String key, @Nullable Object value) {
+    if (value != null) {
+      given.put(key, value instanceof Path path ? path.toString() : value);
+    }
+  }
+}

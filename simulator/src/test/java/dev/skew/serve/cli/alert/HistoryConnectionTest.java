@@ -1,0 +1,52 @@
+package dev.skew.serve.cli.alert;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.history.ScriptedServer;
+import dev.skew.serve.history.ServerSettings;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class HistoryConnectionTest {
+  @TempDir Path directory;
+
+  @Test
+  void takesCredentialsFromFilesBeforeTheEnvironment() throws Exception {
+    Map<String, String> token = Map.of("SKEW_PROMETHEUS_TOKEN", "env");
+    String file = Files.writeString(directory.resolve("secret"), "pw\n").toString();
+
+    assertThat(sent("Authorization", token)).isEqualTo("Bearer env");
+    assertThat(sent("Authorization", token, "--bearer-token-file", file)).isEqualTo("Bearer pw");
+    assertThat(sent("Authorization", token, "--user", "ann", "--password-file", file))
+        .isEqualTo("Basic YW5uOnB3");
+    assertThat(
+            sent(
+                "Authorization",
+                Map.of("SKEW_PROMETHEUS_USER", "ann", "SKEW_PROMETHEUS_PASSWORD", "pw")))
+        .isEqualTo("Basic YW5uOnB3");
+    assertThat(sent("X-Scope-OrgID", Map.of(), "--header", "X-Scope-OrgID: a|b")).isEqualTo("a|b");
+  }
+
+  private static String sent(String header, Map<String, String> environment, String... options)
+      throws Exception {
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    Console console =
+        new Console(InputStream.nullInputStream(), nowhere, nowhere, false, false, false, 0);
+    try (ScriptedServer server =
+        new ScriptedServer(ScriptedServer.reply(200, ScriptedServer.EMPTY))) {
+      ServerSettings.read(
+          CommandLine.populateCommand(new HistoryConnection(), options)
+              .client("http://" + server.address(), environment, console));
+      return server.requests().get(0).getRequestHeaders().getFirst(header);
+    }
+  }
+}
