@@ -3,7 +3,7 @@ package dev.skew.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.ConsensusSettings;
-import dev.skew.world.node.EtcdSettings;
+import dev.skew.system.etcd.server.EtcdSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -109,4 +109,15 @@ public final class Trace {
   public String hash() {
     return String.format("%016x", hashValue());
   }
+
+  /** Listens to the events of one type. */
+  public <E extends TraceEvent> void on(Class<E> subject, Handler<E> handler) {
+    listen((atNanos, event) -> handler.accept(atNanos, subject.cast(event)), List.of(subject));
+  }
+
+  /** Receives the events of one type. */
+  @FunctionalInterface
+  public interface Handler<E> {
+    void accept(long atNanos, E event);
+  }
 }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.skew.oracle;
 
 import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import java.io.IOException;

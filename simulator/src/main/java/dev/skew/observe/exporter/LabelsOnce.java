@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Labels by what they tell of, each made when it is first said and found at later scrapes. */
-final class LabelsOnce<K> {
+public final class LabelsOnce<K> {
 
   private final Function<K, Labels> make;
   private final Map<K, Labels> made = new HashMap<>(); // never iterated
 
-  LabelsOnce(Function<K, Labels> make) {
+  public LabelsOnce(Function<K, Labels> make) {
     this.make = make;
   }
 
-  Labels of(K subject) {
+  public Labels of(K subject) {
     return made.computeIfAbsent(subject, make);
   }
 }

@@ -17,12 +17,12 @@ public final class MachineClock {
   }
 
   /** Nanoseconds since the epoch, as the machine has it. */
-  long wallNanos() {
+  public long wallNanos() {
     return clock.wallNanos(queue.nowNanos());
   }
 
   /** The same in seconds, with their fraction. */
-  double wallSeconds() {
+  public double wallSeconds() {
     return wallNanos() / (double) SECOND;
   }
 
@@ -30,12 +30,12 @@ public final class MachineClock {
    * The date of something that began at a reading of the monotonic clock, in whole seconds as
    * {@code btime} in {@code /proc/stat} has them. It moves when the clock is set, as it does there.
    */
-  long dateOfSeconds(long monotonicNanos) {
+  public long dateOfSeconds(long monotonicNanos) {
     long nowNanos = queue.nowNanos();
     return (clock.wallNanos(nowNanos) - clock.monotonicNanos(nowNanos) + monotonicNanos) / SECOND;
   }
 
-  long virtualNanos() {
+  public long virtualNanos() {
     return queue.nowNanos();
   }
 }

@@ -4,7 +4,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.node.NodeHandle;
 
 /** What every client library says of its process, as far as a simulated one has it. */
-final class ProcessMetrics {
+public final class ProcessMetrics {
 
   static final Metric START =
       Metric.gauge(
@@ -14,12 +14,12 @@ final class ProcessMetrics {
   private final NodeHandle handle;
   private final MachineClock clock;
 
-  ProcessMetrics(NodeHandle handle, MachineClock clock) {
+  public ProcessMetrics(NodeHandle handle, MachineClock clock) {
     this.handle = handle;
     this.clock = clock;
   }
 
-  void collect(Page page) {
+  public void collect(Page page) {
     page.count(START, clock.dateOfSeconds(handle.startedNanos()));
   }
 }

@@ -2,7 +2,9 @@ package dev.skew.observe.log;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
-import dev.skew.world.quorum.StoreEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.network.NetworkEvent;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -26,6 +29,7 @@ public final class EventLog implements TraceListener, HistoryObserver {
 
   private record Numbered(long number, LogRecord line) {}
 
+  private final List<LogSource> sources = Plugins.of(LogSource.class);
   private final SiteClocks clocks;
   private final int linesPerKind;
   private final SortedMap<String, ArrayDeque<Numbered>> kinds = new TreeMap<>();
@@ -46,7 +50,17 @@ public final class EventLog implements TraceListener, HistoryObserver {
 
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
-    LogLines.of(event).ifPresent(line -> add(atNanos, line));
+    if (event instanceof NetworkEvent) {
+      return; // nearly every event is one
+    }
+    Optional<LogLine> line = Optional.empty();
+    for (int i = 0; i < sources.size() && line.isEmpty(); i++) {
+      line = sources.get(i).logLine(event);
+    }
+    if (line.isEmpty() && event instanceof FaultEvent act) {
+      line = OperatorLines.of(act);
+    }
+    line.ifPresent(found -> add(atNanos, found));
   }
 
   @Override
@@ -100,9 +114,7 @@ public final class EventLog implements TraceListener, HistoryObserver {
 
   /** Estimated heap of a line with its trace event. */
   public static long bytesOf(LogRecord logged) {
-    return logged.line().event() instanceof StoreEvent.ConflictDetected conflict
-        ? 300 + 28L * conflict.valueHashes().size()
-        : 250;
+    return logged.line().estimatedBytes();
   }
 
   /** How many lines of a node were dropped. */

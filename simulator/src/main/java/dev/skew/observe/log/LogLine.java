@@ -12,9 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param node whose program it is; null for the tools of operators
  * @param component the program
  * @param event what the line is about: its kind and its fields
+ * @param estimatedBytes the heap of the line with its event
  */
 public record LogLine(
-    @Nullable NodeId node, Level level, String component, String message, TraceEvent event) {
+    @Nullable NodeId node,
+    Level level,
+    String component,
+    String message,
+    TraceEvent event,
+    long estimatedBytes) {
+
+  public LogLine(
+      @Nullable NodeId node, Level level, String component, String message, TraceEvent event) {
+    this(node, level, component, message, event, 250);
+  }
 
   /** How much a line matters to whoever wrote it. */
   public enum Level {

@@ -3,9 +3,7 @@ package dev.skew.observe.log;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.observe.log.LogLine.Level;
-import dev.skew.world.fault.DeployFault;
-import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +22,7 @@ public final class OperatorLines {
    *
    * @param kind {@code operator-act}, {@code deploy}, or one of these with what became of it
    */
-  private record Audited(String kind, String command, String nodes) implements TraceEvent {
+  public record Audited(String kind, String command, String nodes) implements TraceEvent {
 
     @Override
     public void describe(TraceFields fields) {
@@ -34,11 +32,7 @@ public final class OperatorLines {
 
   /** The line of the audit log on it; none where it is nobody's doing. */
   public static Optional<LogLine> of(FaultEvent event) {
-    Fault fault = event.command().fault();
-    if (fault instanceof DeployFault) {
-      return deploy(event);
-    }
-    if (!fault.isOperatorAct()) {
+    if (!event.command().fault().isOperatorAct()) {
       return Optional.empty();
     }
     if (event instanceof FaultEvent.Injected begun) {
@@ -57,35 +51,16 @@ public final class OperatorLines {
         : Optional.empty();
   }
 
-  /** The plan of a deploy is the scenario's; the pipeline that carries it out names the nodes. */
-  private static Optional<LogLine> deploy(FaultEvent event) {
-    if (event instanceof FaultEvent.Injected begun) {
-      String nodes = names(begun.nodes());
-      return line(Level.INFO, "deploy to " + nodes, new Audited("deploy", "deploy", nodes));
-    }
-    if (event instanceof FaultEvent.Cleared ended) {
-      String nodes = names(ended.nodes());
-      return line(
-          Level.INFO, "deploy to " + nodes + " completed", new Audited("deploy-ended", "", nodes));
-    }
-    return event instanceof FaultEvent.Refused refused
-        ? line(
-            Level.ERROR,
-            "deploy rejected: " + refused.reason(),
-            new Audited("deploy-refused", "", ""))
-        : Optional.empty();
-  }
-
   private static Optional<LogLine> act(
       FaultEvent event, Level level, String kind, String message, List<NodeId> nodes) {
     return line(level, message, new Audited(kind, event.line(), names(nodes)));
   }
 
-  private static Optional<LogLine> line(Level level, String message, Audited audited) {
+  public static Optional<LogLine> line(Level level, String message, Audited audited) {
     return Optional.of(new LogLine(null, level, "audit", message, audited));
   }
 
-  private static String names(List<NodeId> nodes) {
+  public static String names(List<NodeId> nodes) {
     return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.observe.table.Table;
+import dev.skew.observe.table.TableSource;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -35,7 +36,7 @@ public final class SqlDatabase implements AutoCloseable {
   private final long nowNanos;
   private final SqlLimits limits;
   private final @Nullable Path exportFile;
-  private final MysqlStatements mysql;
+  private final CatalogStatements catalog;
   private final QueryErrors errors;
   private @Nullable DuckDBConnection connection;
 
@@ -49,7 +50,7 @@ public final class SqlDatabase implements AutoCloseable {
     this.nowNanos = nowNanos;
     this.limits = limits;
     this.exportFile = exportFile.map(Path::toAbsolutePath).orElse(null);
-    this.mysql = new MysqlStatements(this.tables);
+    this.catalog = new CatalogStatements(this.tables);
     this.errors = new QueryErrors(names(), limits);
   }
 
@@ -58,7 +59,7 @@ public final class SqlDatabase implements AutoCloseable {
   }
 
   /**
-   * Answers a question: a query, or one of MySQL's SHOW TABLES, DESCRIBE and SHOW REPLICA STATUS.
+   * Answers a question: a query, or SHOW TABLES, DESCRIBE or a system's status statement.
    *
    * @param values for each {@code ?} in it, in their order
    * @throws SqlQueryException when it cannot be answered
@@ -66,11 +67,11 @@ public final class SqlDatabase implements AutoCloseable {
   public SqlAnswer ask(String question, List<String> values) throws SqlQueryException {
     boolean isVertical = VERTICAL.matcher(question).find();
     String statement = bare(question);
-    Optional<SqlAnswer> known = mysql.answer(statement);
+    Optional<SqlAnswer> known = catalog.answer(statement);
     if (known.isPresent()) {
       return known.get().vertical(isVertical);
     }
-    String query = MysqlStatements.queryFor(statement).orElse(statement);
+    String query = TableSource.expand(statement);
     List<String> hints = hints(query);
     String limited = PREFIX + query + "\n) LIMIT " + (limits.rows() + 1L);
     return run(query, limited, values, prepared -> SqlRows.read(prepared, limits.rows(), hints))
@@ -89,7 +90,7 @@ public final class SqlDatabase implements AutoCloseable {
       throw new IllegalStateException("opened without a file to export to");
     }
     String statement = bare(question);
-    String query = MysqlStatements.queryFor(statement).orElse(statement);
+    String query = TableSource.expand(statement);
     hints(query);
     boolean isCsv = exportFile.toString().endsWith(".csv");
     String copy =
@@ -109,7 +110,8 @@ public final class SqlDatabase implements AutoCloseable {
     return from + " SELECT " + CsvText.selectList(header.columns());
   }
 
-  private static String bare(String question) {
+  /** A question without its terminator. */
+  public static String bare(String question) {
     String statement = VERTICAL.matcher(question.strip()).replaceFirst("");
     return END.matcher(statement).replaceFirst("");
   }

@@ -3,7 +3,6 @@ package dev.skew.observe.table;
 import static dev.skew.observe.table.TableSchema.text;
 import static dev.skew.observe.table.TableSchema.time;
 
-import dev.skew.world.node.StoreServer;
 import dev.skew.world.version.Version;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,14 +30,10 @@ final class HeartbeatTable implements Table {
   void sample(Machine machine, long nowNanos) {
     if (machine.answers()) {
       spans.merge(
-          new Life(machine, version(machine)),
+          new Life(machine, machine.runningVersion()),
           new Span(nowNanos, nowNanos),
           (seen, now) -> new Span(seen.firstNanos(), now.lastNanos()));
     }
-  }
-
-  private static Version version(Machine machine) {
-    return machine.process() instanceof StoreServer server ? server.version() : machine.version();
   }
 
   @Override

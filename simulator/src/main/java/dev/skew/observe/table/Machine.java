@@ -25,12 +25,18 @@ public record Machine(
     @Nullable TimeDaemon timeDaemon) {
 
   /** What runs on it, or nothing. */
-  @Nullable NodeProcess process() {
+  public @Nullable NodeProcess process() {
     return handle == null ? null : handle.process();
   }
 
   /** Whether an agent that asks the server gets an answer. */
-  boolean answers() {
+  public boolean answers() {
     return handle != null && handle.status().equals("running");
+  }
+
+  /** The version of the running process, or else the one that was installed first. */
+  public Version runningVersion() {
+    NodeProcess process = process();
+    return process == null ? version : process.deployedVersion().orElse(version);
   }
 }

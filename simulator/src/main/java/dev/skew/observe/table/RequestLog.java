@@ -8,12 +8,12 @@ import static dev.skew.observe.table.TableSchema.time;
 
 import dev.skew.observe.log.SiteClocks;
 import dev.skew.world.kv.Outcome;
-import dev.skew.world.service.ServiceEvent.AttemptEnded;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 
 /** Fills {@code requests} and {@code writes}: what clients and services were told. */
-final class RequestLog {
+public final class RequestLog {
 
   private static final double MILLI = 1e-6;
 
@@ -101,19 +101,19 @@ final class RequestLog {
   }
 
   /** A service knows how a try of a call ended. */
-  void onAttemptEnded(long atNanos, AttemptEnded ended) {
+  public void onCallEnded(long atNanos, NodeId caller, String callee, int attempt, String outcome) {
     requests
         .time(clocks.rightNanos(atNanos))
-        .text(status(ended.outcome()))
-        .number(ended.attempt() - 1L)
-        .text(ended.edge().to())
-        .text(ended.node().name())
+        .text(status(outcome))
+        .number(attempt - 1L)
+        .text(callee)
+        .text(caller.name())
         .none()
         .text("call")
         .none()
         .none()
         .none()
-        .text(ended.outcome().equals("ok") ? null : ended.outcome())
+        .text(outcome.equals("ok") ? null : outcome)
         .endRow();
   }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A table of the latest rows, column by column. Rows collect in a buffer, which is compressed into
  * an immutable block when it is full. Copies share the blocks.
  */
-final class RowStore implements Table, RowSink {
+public final class RowStore implements Table, RowSink {
 
   static final int ROWS_MAX = 500_000;
 
@@ -38,7 +38,7 @@ final class RowStore implements Table, RowSink {
   private long written;
   private int column;
 
-  RowStore(TableSchema schema) {
+  public RowStore(TableSchema schema) {
     this(schema, ROWS_MAX);
   }
 

@@ -1,17 +1,18 @@
 package dev.skew.observe.table;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.TraceEvent;
-import dev.skew.kernel.TraceListener;
+import dev.skew.kernel.Trace;
 import dev.skew.observe.log.EventLog;
 import dev.skew.observe.log.SiteClocks;
-import dev.skew.world.quorum.StoreEvent;
-import dev.skew.world.service.ServiceEvent.AttemptEnded;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.workload.HistoryObserver;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** All tables of a sandbox, filled while it runs. */
-public final class SiteTables implements TraceListener {
+public final class SiteTables {
 
   /** How often agents look at their machines. */
   public static final long SAMPLE_INTERVAL_NANOS = 10 * SimTime.SECOND;
@@ -21,11 +22,9 @@ public final class SiteTables implements TraceListener {
   private final EventLog events;
   private final RequestLog requests;
   private final WriteLog writes;
-  private final ConflictTable conflicts;
+
   private final HeartbeatTable heartbeats = new HeartbeatTable();
-  private final RaftLogAgent raftLog = new RaftLogAgent();
-  private final ReplicationAgent replication;
-  private final TimeAgent time = new TimeAgent();
+  private final List<TableAgent> agents;
 
   /**
    * @param machines by node index
@@ -36,8 +35,42 @@ public final class SiteTables implements TraceListener {
     this.events = new EventLog(clocks);
     this.requests = new RequestLog(clocks);
     this.writes = new WriteLog(clocks);
-    this.conflicts = new ConflictTable(clocks);
-    this.replication = new ReplicationAgent(this.machines);
+    this.agents =
+        Plugins.of(TableSource.class).stream().map(each -> each.tableAgent(this)).toList();
+  }
+
+  public SiteClocks clocks() {
+    return clocks;
+  }
+
+  /** By node index. */
+  public List<Machine> machines() {
+    return machines;
+  }
+
+  public RequestLog requests() {
+    return requests;
+  }
+
+  public WriteLog writes() {
+    return writes;
+  }
+
+  public void listenTo(Trace trace) {
+    trace.listen(events);
+    agents.forEach(agent -> agent.listenTo(trace));
+  }
+
+  /** If a statement asks a system for its status, that system's tables with a fresh poll. */
+  public Optional<List<Table>> poll(String statement, long atNanos) {
+    for (TableSource source : Plugins.of(TableSource.class)) {
+      if (source.statusQuery(statement).isPresent()) {
+        TableAgent agent = source.tableAgent(this);
+        machines.forEach(machine -> agent.sample(machine, atNanos, clocks.rightNanos(atNanos)));
+        return Optional.of(agent.tables());
+      }
+    }
+    return Optional.empty();
   }
 
   /** The log from which {@code events} is made. */
@@ -47,46 +80,22 @@ public final class SiteTables implements TraceListener {
 
   /** All of them, in the order of their names. */
   public List<Table> tables() {
-    return List.of(
-        conflicts,
-        new EventTable(events),
-        heartbeats,
-        time.table(),
-        raftLog.table(),
-        replication.table(),
-        requests.requests(),
-        writes.table(),
-        requests.writes());
+    List<Table> all =
+        new ArrayList<>(
+            List.of(
+                new EventTable(events),
+                heartbeats,
+                requests.requests(),
+                writes.table(),
+                requests.writes()));
+    agents.forEach(agent -> all.addAll(agent.tables()));
+    all.sort(Comparator.comparing(table -> table.schema().name()));
+    return all;
   }
 
   /** The same as they are now; what happens later does not change them. */
   public List<Table> copies() {
     return tables().stream().map(RowStore::copyOf).toList();
-  }
-
-  /** {@code replication_status} of a check that is made now, for nobody but who wants it. */
-  public Table checkReplicas(long atNanos) {
-    ReplicationAgent agent = new ReplicationAgent(machines);
-    for (Machine machine : machines) {
-      agent.sample(machine, atNanos, clocks.rightNanos(atNanos));
-    }
-    return agent.table();
-  }
-
-  @Override
-  public void onTraceEvent(long atNanos, TraceEvent event) {
-    events.onTraceEvent(atNanos, event);
-    if (event instanceof AttemptEnded ended) {
-      requests.onAttemptEnded(atNanos, ended);
-    } else if (event instanceof StoreEvent.WriteVersioned write) {
-      writes.onVersioned(atNanos, write);
-    } else if (event instanceof StoreEvent.ConflictDetected detected) {
-      conflicts.onDetected(atNanos, detected);
-    } else if (event instanceof StoreEvent.ConflictQueued queued) {
-      conflicts.onQueued(queued);
-    } else if (event instanceof StoreEvent.ConflictMerged merged) {
-      conflicts.onMerged(atNanos, merged);
-    }
   }
 
   /**
@@ -104,9 +113,7 @@ public final class SiteTables implements TraceListener {
     long nowNanos = clocks.rightNanos(atNanos);
     for (Machine machine : machines) {
       heartbeats.sample(machine, nowNanos);
-      raftLog.sample(machine, nowNanos);
-      replication.sample(machine, atNanos, nowNanos);
-      time.sample(machine, nowNanos);
+      agents.forEach(agent -> agent.sample(machine, atNanos, nowNanos));
     }
   }
 }

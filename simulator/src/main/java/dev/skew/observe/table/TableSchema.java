@@ -13,7 +13,7 @@ public record TableSchema(String name, String about, List<Column> columns) {
     columns = List.copyOf(columns);
   }
 
-  static TableSchema of(String name, String about, Column... columns) {
+  public static TableSchema of(String name, String about, Column... columns) {
     return new TableSchema(name, about, List.of(columns));
   }
 
@@ -35,23 +35,23 @@ public record TableSchema(String name, String about, List<Column> columns) {
     TIME
   }
 
-  static Column text(String name, String about) {
+  public static Column text(String name, String about) {
     return new Column(name, Type.TEXT, about);
   }
 
-  static Column number(String name, String about) {
+  public static Column number(String name, String about) {
     return new Column(name, Type.NUMBER, about);
   }
 
-  static Column real(String name, String about) {
+  public static Column real(String name, String about) {
     return new Column(name, Type.REAL, about);
   }
 
-  static Column flag(String name, String about) {
+  public static Column flag(String name, String about) {
     return new Column(name, Type.FLAG, about);
   }
 
-  static Column time(String name, String about) {
+  public static Column time(String name, String about) {
     return new Column(name, Type.TIME, about);
   }
 }

@@ -6,11 +6,11 @@ import static dev.skew.observe.table.TableSchema.text;
 import static dev.skew.observe.table.TableSchema.time;
 
 import dev.skew.observe.log.SiteClocks;
-import dev.skew.world.quorum.StoreEvent.WriteVersioned;
 import dev.skew.world.topology.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /** Fills {@code write_log}: the audit log of the servers that took writes. */
-final class WriteLog {
+public final class WriteLog {
 
   private static final TableSchema SCHEMA =
       TableSchema.of(
@@ -37,26 +37,26 @@ final class WriteLog {
     return rows;
   }
 
-  void onVersioned(long atNanos, WriteVersioned write) {
-    row(write.key(), write.valueHash(), write.node(), write.wallNanos(), atNanos)
-        .text(write.version())
-        .text("store")
-        .flag(write.isDeletion())
-        .endRow();
-  }
-
-  /** A server of a kind that has no log of its own has acknowledged a write. */
-  void onAcknowledged(long atNanos, String layer, NodeId node, WrittenValue written) {
-    row(written.key(), written.hash(), node, clocks.nanosOn(node, atNanos), atNanos)
-        .text(null)
+  /** A server has logged a write itself, at a time on its own clock. */
+  public void onLogged(
+      long atNanos,
+      String layer,
+      NodeId node,
+      long writtenNanos,
+      WrittenValue written,
+      @Nullable String version) {
+    WrittenValue.hashTo(rows.text(written.key()), written.hash());
+    rows.text(node.name())
+        .time(writtenNanos)
+        .time(clocks.rightNanos(atNanos))
+        .text(version)
         .text(layer)
         .flag(written.isDeletion())
         .endRow();
   }
 
-  private RowSink row(String key, long hash, NodeId node, long writtenNanos, long atNanos) {
-    RowSink row = rows.text(key);
-    WrittenValue.hashTo(row, hash);
-    return row.text(node.name()).time(writtenNanos).time(clocks.rightNanos(atNanos));
+  /** A server of a kind that has no log of its own has acknowledged a write. */
+  void onAcknowledged(long atNanos, String layer, NodeId node, WrittenValue written) {
+    onLogged(atNanos, layer, node, clocks.nanosOn(node, atNanos), written, null);
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param hash of the value, {@link #DELETED} for none
  */
-record WrittenValue(String key, long hash) {
+public record WrittenValue(String key, long hash) {
 
   static final long DELETED = 0;
 
@@ -34,7 +34,7 @@ record WrittenValue(String key, long hash) {
     return hash == DELETED;
   }
 
-  static void hashTo(RowSink row, long hash) {
+  public static void hashTo(RowSink row, long hash) {
     if (hash == DELETED) {
       row.none();
     } else {

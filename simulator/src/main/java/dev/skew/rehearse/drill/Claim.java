@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

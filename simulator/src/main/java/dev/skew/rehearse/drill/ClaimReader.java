@@ -2,6 +2,8 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.Nearest;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,10 +67,10 @@ public final class ClaimReader {
   }
 
   private static @Nullable FaultClass what(String word, List<String> problems) {
-    Optional<FaultClass> known = FaultClass.of(word);
+    Optional<FaultClass> known = FaultTypes.classNamed(word);
     if (known.isEmpty() && !word.equals(NOTHING)) {
       List<String> labels =
-          new ArrayList<>(Arrays.stream(FaultClass.values()).map(FaultClass::label).toList());
+          new ArrayList<>(FaultTypes.classes().stream().map(FaultClass::label).toList());
       labels.add(NOTHING);
       problems.add("unknown fault class \"" + word + "\"" + Nearest.hint(word, labels));
     }

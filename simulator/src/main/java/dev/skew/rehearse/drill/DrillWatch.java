@@ -3,15 +3,17 @@ package dev.skew.rehearse.drill;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
+import dev.skew.rehearse.measure.VitalSigns;
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.VitalSigns;
-import dev.skew.world.fault.FaultEvent;
-import dev.skew.world.fault.PlannedEntry;
 import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.nemesis.PlannedEntry;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,7 +79,7 @@ public final class DrillWatch implements RunListener {
     if (!(event instanceof FaultEvent fault) || !entries.contains(fault.entry())) {
       return;
     }
-    List<FaultClass> classes = Classifier.of(fault.command().fault());
+    List<FaultClass> classes = FaultTypes.classify(fault.command().fault());
     if (classes.isEmpty()) {
       return;
     }

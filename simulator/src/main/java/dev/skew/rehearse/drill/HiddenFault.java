@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.world.fault.spi.FaultClass;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -79,7 +80,7 @@ public record HiddenFault(
     if (said == null || !classes.contains(said) || !isSeenAt(claim.atNanos())) {
       return false;
     }
-    if (sides.isEmpty() || said == FaultClass.RETRY_STORM) {
+    if (sides.isEmpty() || said.equals(FaultClass.RETRY_STORM)) {
       return true;
     }
     Set<String> alike = new HashSet<>(); // never iterated

@@ -1,15 +1,12 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.measure.VitalSigns;
+import dev.skew.rehearse.measure.VitalSigns.Second;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
-import dev.skew.rehearse.simulation.VitalSigns;
-import dev.skew.rehearse.simulation.VitalSigns.Second;
 import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.FaultCommand;
-import dev.skew.world.fault.FaultEvent;
-import dev.skew.world.fault.NodeFault;
-import dev.skew.world.fault.ReplicationFault;
-import dev.skew.world.fault.ServiceFault;
-import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +15,10 @@ import java.util.TreeSet;
 
 /** A fault with what it leaves behind, from its beginning until all is well. */
 final class Incident {
+
+  /** Callers can be made to tolerate these, so they need not end. */
+  private static final List<FaultClass> TOLERABLE =
+      List.of(FaultClass.SLOW_SERVICE, FaultClass.FAILING_SERVICE, FaultClass.OVERLOAD);
 
   private final long beganNanos;
   private final String entry;
@@ -39,10 +40,9 @@ final class Incident {
 
   void began(FaultEvent.Injected injected) {
     injected.nodes().stream().map(NodeId::name).forEach(touched::add);
-    if (injected.command().fault() instanceof ServiceFault fault) {
-      touched.addAll(places.named(fault.service()));
-    }
-    inForce += isEndedByItself(injected.command()) ? 0 : 1;
+    Fault fault = injected.command().fault();
+    touched.addAll(places.named(FaultTypes.of(fault).placeOf(fault)));
+    inForce += FaultTypes.of(fault).staysActive(injected.command()) ? 1 : 0;
   }
 
   void ended(long atNanos) {
@@ -57,15 +57,6 @@ final class Incident {
       inForce = 0;
       endedNanos = atNanos;
     }
-  }
-
-  /** Whether nothing of it is in force afterwards; what it did may still be there. */
-  private static boolean isEndedByItself(FaultCommand command) {
-    Fault fault = command.fault();
-    return fault instanceof NodeFault.Restart
-        || fault instanceof TimeFault.Leap
-        || (fault instanceof TimeFault.Jump && command.duration().isEmpty())
-        || (fault instanceof ReplicationFault replication && replication.isDoneAtOnce());
   }
 
   HiddenFault asSeenIn(VitalSigns signs) {
@@ -86,11 +77,10 @@ final class Incident {
     if (touched.isEmpty()) {
       return List.of();
     }
-    return switch (classes.get(0)) {
-      case PARTITION -> sidesOfPartition();
-      case VERSIONS -> sidesOfVersions();
-      default -> List.of(touched);
-    };
+    if (classes.get(0).equals(FaultClass.PARTITION)) {
+      return sidesOfPartition();
+    }
+    return classes.get(0).equals(FaultClass.VERSIONS) ? sidesOfVersions() : List.of(touched);
   }
 
   /** One names the smaller side, whichever it was done to. */
@@ -138,13 +128,15 @@ final class Incident {
   /** Whether the fault itself does no harm any more. */
   private boolean isGone(Second second) {
     boolean isOver = inForce == 0 && second.atNanos() >= endedNanos;
-    return switch (classes.get(0)) {
-      case CLOCK -> isOver && touched.stream().noneMatch(second.skewed()::contains);
-      case VERSIONS -> isOver && second.versions() <= 1;
-      case LIAR -> isOver || second.silenced().containsAll(touched);
-      // Its callers can be made to live with it: then nobody notices that it lasts.
-      case SLOW_SERVICE, FAILING_SERVICE, OVERLOAD -> true;
-      default -> isOver;
-    };
+    FaultClass what = classes.get(0);
+    if (what.equals(FaultClass.CLOCK)) {
+      return isOver && touched.stream().noneMatch(second.skewed()::contains);
+    }
+    if (what.equals(FaultClass.VERSIONS)) {
+      return isOver && second.versions() <= 1;
+    }
+    return isOver
+        || TOLERABLE.contains(what)
+        || (what.equals(FaultClass.LIAR) && second.silenced().containsAll(touched));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.shell.Bastion;
 import dev.skew.rehearse.shell.Bastion.Permission;
@@ -7,7 +8,6 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.ArrayList;

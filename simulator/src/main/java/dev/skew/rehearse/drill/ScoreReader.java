@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ScoreReader {
         new HiddenFault(
             json.path("entry").asText(),
             json.path("command").asText(),
-            List.of(FaultClass.of(json.path("class").asText()).orElseThrow()),
+            List.of(FaultTypes.classNamed(json.path("class").asText()).orElseThrow()),
             "",
             "",
             List.of(nodes),
@@ -56,7 +57,7 @@ public final class ScoreReader {
         new Claim(
             json.path("who").asText(),
             nanos(json.path("at")),
-            FaultClass.of(words[1]).orElse(null),
+            FaultTypes.classNamed(words[1]).orElse(null),
             nodes);
     return new Score.Judged(claim, json.path("right").asBoolean());
   }

@@ -1,17 +1,17 @@
 package dev.skew.rehearse.maturity;
 
-import static dev.skew.rehearse.drill.FaultClass.CLOCK;
-import static dev.skew.rehearse.drill.FaultClass.DELAY;
-import static dev.skew.rehearse.drill.FaultClass.DUPLICATES;
-import static dev.skew.rehearse.drill.FaultClass.FAILING_SERVICE;
-import static dev.skew.rehearse.drill.FaultClass.LOSS;
-import static dev.skew.rehearse.drill.FaultClass.PARTITION;
-import static dev.skew.rehearse.drill.FaultClass.REORDERING;
-import static dev.skew.rehearse.drill.FaultClass.RETRY_STORM;
-import static dev.skew.rehearse.drill.FaultClass.SLOW_SERVICE;
 import static dev.skew.rehearse.drill.Medal.BRONZE;
 import static dev.skew.rehearse.drill.Medal.FAIL;
 import static dev.skew.rehearse.drill.Medal.GOLD;
+import static dev.skew.world.fault.spi.FaultClass.CLOCK;
+import static dev.skew.world.fault.spi.FaultClass.DELAY;
+import static dev.skew.world.fault.spi.FaultClass.DUPLICATES;
+import static dev.skew.world.fault.spi.FaultClass.FAILING_SERVICE;
+import static dev.skew.world.fault.spi.FaultClass.LOSS;
+import static dev.skew.world.fault.spi.FaultClass.PARTITION;
+import static dev.skew.world.fault.spi.FaultClass.REORDERING;
+import static dev.skew.world.fault.spi.FaultClass.RETRY_STORM;
+import static dev.skew.world.fault.spi.FaultClass.SLOW_SERVICE;
 
 import java.util.Locale;
 

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.maturity;
 
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.simulation.Report.Verdict;
+import dev.skew.world.fault.spi.FaultClass;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,9 @@
 package dev.skew.rehearse.review;
 
 import dev.skew.observe.alert.AlertEpisode;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.simulation.AlertHistory;
 import java.util.Comparator;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -24,7 +22,7 @@ public record Sign(HiddenFault fault, OptionalLong atNanos, String alert) {
     return alerts.episodes().stream()
         .filter(
             each ->
-                telling(fault.what()).contains(each.alertName())
+                fault.what().alerts().contains(each.alertName())
                     || (!builtInAlerts.contains(each.alertName())
                         && each.firedAtMillis().isPresent()))
         .filter(each -> alerts.nanosAt(each.activeAtMillis()) >= fault.beganNanos())
@@ -37,28 +35,5 @@ public record Sign(HiddenFault fault, OptionalLong atNanos, String alert) {
                     OptionalLong.of(alerts.nanosAt(each.activeAtMillis())),
                     ReviewWords.alert(each)))
         .orElse(new Sign(fault, OptionalLong.empty(), ""));
-  }
-
-  /** Alerts of the shipped rules that such a fault sets off. */
-  private static List<String> telling(FaultClass what) {
-    return switch (what) {
-      case PARTITION ->
-          List.of(
-              "MemberWithoutLeader",
-              "ForkDetected",
-              "SplitBrainActive",
-              "WriteQuorumFailures",
-              "MessageLossElevated");
-      case LOSS -> List.of("MessageLossElevated");
-      case DELAY, REORDERING, DUPLICATES, PAUSE, SLOW_NODE, DISK ->
-          List.of("LatencyHigh", "TimeoutEffectivenessLow", "WriteQuorumFailures");
-      case CLOCK -> List.of("ClockSkewHigh", "ClockNotSynchronised", "ClockDriftTrending");
-      case VERSIONS -> List.of("VersionSkew");
-      case LIAR -> List.of("ByzantineNode");
-      case LAG, FAILOVER -> List.of("ConsistencyLagHigh", "ReplicationStopped");
-      case CRASH -> List.of("MemberWithoutLeader", "WriteQuorumFailures", "ReplicationStopped");
-      case OVERLOAD, SLOW_SERVICE, FAILING_SERVICE, RETRY_STORM ->
-          List.of("RetryStorm", "LatencyHigh", "TimeoutEffectivenessLow");
-    };
   }
 }

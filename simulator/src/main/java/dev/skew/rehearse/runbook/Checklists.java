@@ -2,9 +2,9 @@ package dev.skew.rehearse.runbook;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertState;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.runbook.Evidence.TypedLine;
-import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.SiteRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.runbook;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.simulation.Monitoring;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -61,7 +61,7 @@ public final class BuiltInQueries {
     if (target.config().honorLabels()) {
       honoringJobs.add(job.label());
     }
-    if (job == ScrapeJob.NODE) {
+    if (job.equals(ScrapeJob.NODE)) {
       machineIntervalNanos = Math.max(machineIntervalNanos, target.config().intervalNanos());
     } else {
       processIntervalNanos = Math.max(processIntervalNanos, target.config().intervalNanos());

@@ -150,13 +150,13 @@ public record CallGraph(
             Cache.DEFAULT);
 
     /** The same between two other services. */
-    Call between(String caller, String callee) {
+    public Call between(String caller, String callee) {
       return new Call(
           caller, callee, share, optional, timeout, concurrency, retry, budget, breaker, cache);
     }
 
     /** The same for a share of the requests. */
-    Call forShare(double other) {
+    public Call forShare(double other) {
       return new Call(
           from, to, other, optional, timeout, concurrency, retry, budget, breaker, cache);
     }

@@ -1,12 +1,11 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.world.fault.FaultGrammar;
-import dev.skew.world.fault.FaultGrammar.Given;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
-import dev.skew.world.fault.Feasibility;
-import dev.skew.world.fault.KnownNames;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.grammar.FaultGrammar.Given;
+import dev.skew.world.fault.nemesis.Feasibility;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
@@ -23,16 +22,9 @@ final class CommandField {
       values
           .place()
           .later(
-              names -> {
-                if (names.certain() && names.services() != null) {
-                  Feasibility.refusals(script, names.members(), names.serviceMap())
-                      .forEach(reason -> values.reject(field, reason));
-                }
-                Feasibility.refusals(script, names.releases())
-                    .forEach(reason -> values.reject(field, reason));
-                Feasibility.refusals(script, new KnownNames(names.workloads(), names.keyspaces()))
-                    .forEach(reason -> values.reject(field, reason));
-              });
+              names ->
+                  Feasibility.refusals(script, names)
+                      .forEach(reason -> values.reject(field, reason)));
     } catch (FaultSyntaxException wrong) {
       for (Mistake mistake : wrong.mistakes()) {
         int column = column(values.where(field), mistake.offset());

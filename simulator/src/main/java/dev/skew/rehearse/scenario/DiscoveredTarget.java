@@ -185,9 +185,9 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
   public static List<DiscoveredTarget> of(Topology topology) {
     List<DiscoveredTarget> targets = new ArrayList<>();
     for (Topology.Node node : topology.nodes()) {
-      String role = node.role().label();
-      for (ScrapeJob job : ScrapeJob.values()) {
-        if (job == ScrapeJob.NODE
+      String role = node.roleName();
+      for (ScrapeJob job : ScrapeJob.all()) {
+        if (job.equals(ScrapeJob.NODE)
             ? !role.equals(ScrapeJob.CLIENT.label())
             : role.equals(job.label())) {
           targets.add(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** How a file writes a distribution of times: {@code 5ms}, or a map. */
-final class DistributionTable {
+public final class DistributionTable {
 
   /** The fields of the map, all there are. */
   private record Parts(
@@ -65,7 +65,7 @@ final class DistributionTable {
                       values.get(SHAPE),
                       values.get(SAMPLES)));
 
-  static final Shape<Distribution> DISTRIBUTION =
+  public static final Shape<Distribution> DISTRIBUTION =
       new EitherShape<>(
           Scalars.duration(Duration.ZERO, LONGEST),
           PARTS,

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
@@ -77,6 +78,7 @@ final class EventKinds {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    SystemSchema.all().forEach(system -> fields.putAll(new TreeMap<>(system.events())));
     return Collections.unmodifiableMap(fields);
   }
 }

@@ -24,7 +24,17 @@ public record Expectation(
     }
 
     /** A number that the truth yields. */
-    record OfMeasure(Measure measure, Condition condition) implements Compared {}
+    record OfMeasure(MeasureType type, Condition condition) implements Compared {
+
+      public OfMeasure(Measure measure, Condition condition) {
+        this((MeasureType) measure, condition);
+      }
+
+      /** The measure, if it is a built-in one; see {@link #type}. */
+      public Measure measure() {
+        return (Measure) type;
+      }
+    }
 
     /**
      * How many trace events there were.

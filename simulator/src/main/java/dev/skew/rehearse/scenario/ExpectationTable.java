@@ -22,7 +22,7 @@ final class ExpectationTable {
 
   /** The fields of an expectation as a file has them. */
   private record Parts(
-      Optional<Measure> measure,
+      Optional<MeasureType> measure,
       Optional<String> event,
       Optional<String> alert,
       Optional<String> metric,
@@ -58,10 +58,10 @@ final class ExpectationTable {
           Optional.empty(),
           "");
 
-  private static final Field<Parts, Optional<Measure>> MEASURE =
+  private static final Field<Parts, Optional<MeasureType>> MEASURE =
       Field.of(
           "measure",
-          Shapes.optional(Shapes.choice(Measure.values())),
+          Shapes.optional(Shapes.choice(MeasureType.all(), MeasureType::label)),
           Parts::measure,
           "Ground-truth measure to compare with value.");
   private static final Field<Parts, Optional<String>> EVENT =
@@ -251,7 +251,7 @@ final class ExpectationTable {
 
   private static void checkValue(Values values) {
     Measure.Unit other = values.isGiven(METRIC) ? Measure.Unit.FACTOR : Measure.Unit.COUNT;
-    Measure.Unit unit = values.get(MEASURE).map(Measure::unit).orElse(other);
+    Measure.Unit unit = values.get(MEASURE).map(MeasureType::unit).orElse(other);
     values
         .get(VALUE)
         .ifPresent(
@@ -296,7 +296,7 @@ final class ExpectationTable {
 
   private static Probe probe(Parts parts) {
     if (parts.measure().isPresent()) {
-      Measure measure = parts.measure().get();
+      MeasureType measure = parts.measure().get();
       return new Probe.OfMeasure(measure, condition(parts, measure.unit()));
     }
     if (parts.event().isPresent()) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *     the base record
  * @param doc what it is, one sentence for the reference
  */
-record Field<T, V>(
+public record Field<T, V>(
     String key,
     Shape<V> shape,
     Function<T, V> get,
@@ -21,22 +21,23 @@ record Field<T, V>(
     String doc) {
 
   /** A field that may be absent. */
-  static <T, V> Field<T, V> of(String key, Shape<V> shape, Function<T, V> get, String doc) {
+  public static <T, V> Field<T, V> of(String key, Shape<V> shape, Function<T, V> get, String doc) {
     return new Field<>(key, shape, get, false, null, doc);
   }
 
   /** A field that must be there. */
-  static <T, V> Field<T, V> required(String key, Shape<V> shape, Function<T, V> get, String doc) {
+  public static <T, V> Field<T, V> required(
+      String key, Shape<V> shape, Function<T, V> get, String doc) {
     return new Field<>(key, shape, get, true, null, doc);
   }
 
   /** The same field, filled in from what other fields of the same record say. */
-  Field<T, V> inheriting(Function<Values, V> base) {
+  public Field<T, V> inheriting(Function<Values, V> base) {
     return new Field<>(key, shape, get, required, base, doc);
   }
 
   /** The same field of a record that contains this one's. */
-  <U> Field<U, V> in(Function<U, T> part) {
+  public <U> Field<U, V> in(Function<U, T> part) {
     return new Field<>(key, shape, part.andThen(get), required, inherits, doc);
   }
 }

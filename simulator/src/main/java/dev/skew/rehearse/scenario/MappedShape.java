@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** A record whose fields in a file differ from those that the program wants. */
-record MappedShape<P, T>(ObjectShape<P> map, Function<P, T> make) implements Shape<T> {
+public record MappedShape<P, T>(ObjectShape<P> map, Function<P, T> make) implements Shape<T> {
 
   @Override
   public @Nullable T read(Node node, Place place, @Nullable T base) {

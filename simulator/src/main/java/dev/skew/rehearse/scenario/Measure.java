@@ -1,7 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 /** What can be measured of a run, from outside, by those who see everything. */
-public enum Measure implements Labelled {
+public enum Measure implements MeasureType {
   ACKNOWLEDGED_WRITES_LOST(
       "acknowledged-writes-lost",
       Unit.COUNT,
@@ -266,11 +266,12 @@ public enum Measure implements Labelled {
     return label;
   }
 
+  @Override
   public Unit unit() {
     return unit;
   }
 
-  /** What it counts, in a few words. */
+  @Override
   public String meaning() {
     return meaning;
   }

@@ -44,16 +44,10 @@ public enum Model {
     this.machinery = machinery;
   }
 
+  /** A frozen model lists the sections whose defaults have changed since. */
   private static Machinery standardMachinery(RetentionSettings retention) {
     return new Machinery(
-        ConsensusSettings.DEFAULT,
-        StoreSettings.DEFAULT,
-        ReplicationSettings.DEFAULT,
-        ClockSettings.DEFAULT,
-        LinkSettings.DEFAULT,
-        NodeSettings.DEFAULT,
-        ServiceTable.standard(),
-        retention);
+        ClockSettings.DEFAULT, LinkSettings.DEFAULT, NodeSettings.DEFAULT, retention, List.of());
   }
 
   /**

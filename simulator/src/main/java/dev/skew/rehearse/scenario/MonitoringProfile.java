@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
@@ -118,9 +117,6 @@ public record MonitoringProfile(
   /** The longest scrape interval of any job. */
   public Duration longestScrapeInterval() {
     return Duration.ofNanos(
-        Stream.of(ScrapeJob.values())
-            .mapToLong(each -> job(each).intervalNanos())
-            .max()
-            .orElseThrow());
+        ScrapeJob.all().stream().mapToLong(each -> job(each).intervalNanos()).max().orElseThrow());
   }
 }

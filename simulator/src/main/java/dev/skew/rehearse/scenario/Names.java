@@ -1,11 +1,12 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets.Member;
-import dev.skew.world.fault.ServiceMap;
-import dev.skew.world.version.Releases;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.topology.Region;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * What a file declares, against which the rest of it is checked.
@@ -14,34 +15,51 @@ import org.jspecify.annotations.Nullable;
  *     missing for that reason, and reporting it would lead astray
  * @param duration of the run
  * @param regions their names
- * @param keyspaces their names
  * @param workloads their names, empty when not all could be read
  * @param members nodes and clients as node selectors see them
- * @param services the call graph, null when it could not be read
- * @param releases of the store's software
+ * @param sections the settings of systems that could be read
  * @param model whose built-in rules apply
  */
-record Names(
+public record Names(
     boolean certain,
     Duration duration,
     List<String> regions,
-    List<String> keyspaces,
     List<String> workloads,
     List<Member> members,
-    @Nullable CallGraph services,
-    Releases releases,
-    Model model) {
+    List<Object> sections,
+    Model model)
+    implements FaultScope {
 
-  long count(Topology.Role role) {
-    return members.stream().filter(member -> member.role().equals(role.label())).count();
+  /** The names of a scenario that has been read. */
+  public static Names of(Scenario scenario) {
+    return new Names(
+        true,
+        scenario.duration(),
+        scenario.topology().regions().stream().map(Region::name).toList(),
+        scenario.workloads().stream().map(Workload::name).toList(),
+        scenario.topology().members(),
+        Section.all().stream().<Object>map(each -> each.field().get().apply(scenario)).toList(),
+        scenario.model());
   }
 
-  /** Which services commands can be about. */
-  ServiceMap serviceMap() {
-    CallGraph graph = services;
-    return graph == null || count(Topology.Role.SERVICE) == 0
-        ? ServiceMap.EMPTY
-        : new ServiceMap(graph.serviceNames(), graph.edgeNames());
+  /** Which node leads makes no difference to whether a selection is possible. */
+  @Override
+  public Optional<NodeId> leader() {
+    return SystemSchema.all().stream()
+        .filter(SystemSchema::electsLeader)
+        .flatMap(system -> withRole(system.name()).stream())
+        .map(Member::id)
+        .findFirst();
+  }
+
+  @Override
+  public <T> Optional<T> find(Class<T> type) {
+    return sections.stream().filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  @Override
+  public boolean isTopologyValid() {
+    return certain;
   }
 
   List<String> nodes() {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Nodes;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** A record: a table of fields, and how they become one. */
-final class ObjectShape<T> implements Shape<T> {
+public final class ObjectShape<T> implements Shape<T> {
 
   private final String name;
   private final String doc;
@@ -32,7 +33,7 @@ final class ObjectShape<T> implements Shape<T> {
     this.name = builder.name;
     this.doc = builder.doc;
     this.template = builder.template;
-    this.fields = List.copyOf(builder.fields);
+    this.fields = Plugins.unique("key", List.copyOf(builder.fields), Field::key);
     this.alternatives = List.copyOf(builder.alternatives);
     this.reserved = new LinkedHashMap<>(builder.reserved);
     this.companions = new LinkedHashMap<>(builder.companions);
@@ -46,7 +47,7 @@ final class ObjectShape<T> implements Shape<T> {
    * @param name of its schema and its section in the reference, in kebab-case
    * @param template from which absent fields are filled in where nothing else is said
    */
-  static <T> Builder<T> of(String name, T template, String doc) {
+  public static <T> Builder<T> of(String name, T template, String doc) {
     return new Builder<>(name, template, doc);
   }
 
@@ -247,7 +248,7 @@ final class ObjectShape<T> implements Shape<T> {
   private record Check(Consumer<Values> fit, List<? extends Field<?, ?>> needs) {}
 
   /** Puts a shape together. */
-  static final class Builder<T> {
+  public static final class Builder<T> {
 
     private final String name;
     private final T template;
@@ -264,8 +265,13 @@ final class ObjectShape<T> implements Shape<T> {
       this.doc = doc;
     }
 
-    Builder<T> with(Field<T, ?> field) {
+    public Builder<T> with(Field<T, ?> field) {
       fields.add(field);
+      return this;
+    }
+
+    Builder<T> withAll(List<Field<T, ?>> more) {
+      fields.addAll(more);
       return this;
     }
 
@@ -288,12 +294,12 @@ final class ObjectShape<T> implements Shape<T> {
     }
 
     /** Looks at fields beside each other; called when each of them by itself is right. */
-    Builder<T> check(Consumer<Values> fit, Field<?, ?>... needs) {
+    public Builder<T> check(Consumer<Values> fit, Field<?, ?>... needs) {
       checks.add(new Check(fit, List.of(needs)));
       return this;
     }
 
-    ObjectShape<T> make(Function<Values, T> how) {
+    public ObjectShape<T> make(Function<Values, T> how) {
       return new ObjectShape<>(this, how);
     }
   }

@@ -11,7 +11,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Where the reader is: the path of a field, and where problems go. */
-final class Place {
+public final class Place {
 
   private final Problems problems;
   private final List<Consumer<Names>> later;
@@ -67,7 +67,7 @@ final class Place {
   }
 
   /** Checks names once the whole file is read. */
-  void later(Consumer<Names> check) {
+  public void later(Consumer<Names> check) {
     later.add(check);
   }
 

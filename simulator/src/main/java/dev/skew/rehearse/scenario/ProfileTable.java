@@ -79,7 +79,7 @@ final class ProfileTable {
   private static final Field<MonitoringProfile, Map<ScrapeJob, JobSettings>> JOBS =
       Field.of(
           "jobs",
-          new MapShape<>(Shapes.choice(ScrapeJob.values()), jobShape()),
+          new MapShape<>(Shapes.choice(ScrapeJob.all(), ScrapeJob::label), jobShape()),
           MonitoringProfile::jobs,
           "The name or the settings of each job.");
 

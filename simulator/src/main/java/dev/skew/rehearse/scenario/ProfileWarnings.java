@@ -19,8 +19,8 @@ public final class ProfileWarnings {
     List<DiscoveredTarget> all = DiscoveredTarget.of(scenario.topology());
     List<String> warnings = new ArrayList<>();
     Set<Labels> seen = new HashSet<>();
-    for (ScrapeJob job : ScrapeJob.values()) {
-      List<DiscoveredTarget> targets = all.stream().filter(each -> each.job() == job).toList();
+    for (ScrapeJob job : ScrapeJob.all()) {
+      List<DiscoveredTarget> targets = all.stream().filter(each -> each.job().equals(job)).toList();
       ofJob(targets, scenario.monitoring(), seen)
           .forEach(
               message -> warnings.add("monitoring profile, job " + job.label() + ": " + message));

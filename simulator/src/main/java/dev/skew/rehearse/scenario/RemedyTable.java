@@ -2,8 +2,8 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.alert.RulePack;
-import dev.skew.world.fault.FaultGrammar.Given;
 import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.grammar.FaultGrammar.Given;
 import java.time.Duration;
 import java.util.Set;
 

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The shapes of single values. */
-final class Scalars {
+public final class Scalars {
 
   static final Pattern NAME = Pattern.compile("^[a-z][a-z0-9-]{0,62}$");
 
-  static final Shape<Boolean> BOOLEAN = new BooleanShape();
+  public static final Shape<Boolean> BOOLEAN = new BooleanShape();
 
   /** A share in [0%, 100%]. */
-  static final Shape<Double> SHARE =
+  public static final Shape<Double> SHARE =
       new TextShape<>(
           "percentage",
           "a percentage such as 40%",
@@ -41,7 +41,7 @@ final class Scalars {
   private Scalars() {}
 
   /** A duration in [min, max]. */
-  static Shape<Duration> duration(Duration min, Duration max) {
+  public static Shape<Duration> duration(Duration min, Duration max) {
     return new TextShape<>(
         "duration " + interval(min, max, Quantities::duration),
         "a duration such as 250ms, from " + range(min, max, Quantities::duration),
@@ -63,7 +63,7 @@ final class Scalars {
   }
 
   /** A clock's rate in ppm, in [min, max]. */
-  static Shape<Double> rate(double min, double max) {
+  public static Shape<Double> rate(double min, double max) {
     return new TextShape<>(
         "drift " + interval(min, max, Quantities::rate),
         "a drift rate such as 50ppm or +50ms/min, from " + range(min, max, Quantities::rate),
@@ -88,7 +88,7 @@ final class Scalars {
                     .formatted(Quantities.frequency(max), Quantities.frequency(value)));
   }
 
-  static Shape<Long> size(long min, long max) {
+  public static Shape<Long> size(long min, long max) {
     return new TextShape<>(
         "size " + interval(min, max, Quantities::size),
         "a size such as 64KiB, from " + range(min, max, Quantities::size),
@@ -109,11 +109,11 @@ final class Scalars {
         value -> value > 0 ? null : "must be above 0bit; omit it for no limit");
   }
 
-  static Shape<Integer> count(int min, int max) {
+  public static Shape<Integer> count(int min, int max) {
     return new CountShape(min, max);
   }
 
-  static Shape<Double> number(double min, double max) {
+  public static Shape<Double> number(double min, double max) {
     return new NumberShape(min, max);
   }
 
@@ -123,7 +123,7 @@ final class Scalars {
   }
 
   /** A version such as v2.1.0. */
-  static Shape<Version> version() {
+  public static Shape<Version> version() {
     return new TextShape<>(
         "version",
         "a version such as v2.1.0",
@@ -134,7 +134,7 @@ final class Scalars {
   }
 
   /** A name in kebab-case. */
-  static Shape<String> name(String what) {
+  public static Shape<String> name(String what) {
     return new TextShape<>(
         "name",
         what + " (lowercase letters, digits and hyphens)",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,24 +213,28 @@ public record Scenario(
 
   /** Whom a workload asks; null for the null name, which stands for all workloads. */
   public Workload.@Nullable Target targetOf(@Nullable String workload) {
-    for (Workload candidate : workloads) {
-      if (candidate.name().equals(workload)) {
-        return candidate.target();
-      }
-    }
-    return null;
+    return workload(workload).map(Workload::target).orElse(null);
   }
 
-  /** How the nodes, their clocks and their links work. */
+  public Optional<Workload> workload(@Nullable String workloadName) {
+    return workloads.stream().filter(each -> each.name().equals(workloadName)).findFirst();
+  }
+
+  /**
+   * How the nodes, their clocks and their links work.
+   *
+   * @param sections the settings of systems, at most one of each class
+   */
   public record Machinery(
-      ConsensusSettings consensus,
-      StoreSettings store,
-      ReplicationSettings replication,
       ClockSettings clocks,
       LinkSettings links,
       NodeSettings nodes,
-      CallGraph services,
-      RetentionSettings retention) {
+      RetentionSettings retention,
+      List<Object> sections) {
+
+    public Machinery {
+      sections = List.copyOf(sections);
+    }
 
     /** With the retention of model 1, which had no such settings. */
     public Machinery(
@@ -241,14 +246,36 @@ public record Scenario(
         NodeSettings nodes,
         CallGraph services) {
       this(
-          consensus,
-          store,
-          replication,
           clocks,
           links,
           nodes,
-          services,
-          Model.UNVERSIONED.machinery().retention());
+          Model.UNVERSIONED.machinery().retention(),
+          List.of(consensus, store, replication, services));
+    }
+
+    /** The settings of a system: those listed here, or else the defaults of its {@link Section}. */
+    public <T> T section(Class<T> type) {
+      return Stream.concat(sections.stream(), Section.all().stream().map(Section::defaults))
+          .filter(type::isInstance)
+          .map(type::cast)
+          .findFirst()
+          .orElseThrow();
+    }
+
+    public ConsensusSettings consensus() {
+      return section(ConsensusSettings.class);
+    }
+
+    public StoreSettings store() {
+      return section(StoreSettings.class);
+    }
+
+    public ReplicationSettings replication() {
+      return section(ReplicationSettings.class);
+    }
+
+    public CallGraph services() {
+      return section(CallGraph.class);
     }
   }
 }

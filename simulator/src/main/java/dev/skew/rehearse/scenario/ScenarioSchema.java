@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import dev.skew.world.fault.FaultGrammar;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,7 +135,7 @@ public final class ScenarioSchema {
         | Measure | Unit | Description ([scope](#scope)) |
         | --- | --- | --- |
         """);
-    for (Measure measure : Measure.values()) {
+    for (MeasureType measure : MeasureType.all()) {
       text.append("| `").append(measure.label()).append("` | ");
       text.append(measure.unit().noun());
       text.append(" | ").append(cell(measure.meaning())).append(" |\n");

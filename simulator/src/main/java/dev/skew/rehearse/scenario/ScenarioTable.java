@@ -2,11 +2,8 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Nearest;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
-import dev.skew.rehearse.scenario.StoreSettings.Keyspace;
-import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.topology.Region;
-import dev.skew.world.version.Releases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -53,20 +50,8 @@ final class ScenarioTable {
           "Run length in virtual time.");
   private static final Field<Scenario, Topology> TOPOLOGY =
       Field.required("topology", TopologyTable.TOPOLOGY, Scenario::topology, "Regions and nodes.");
-  private static final Field<Scenario, ConsensusSettings> CONSENSUS =
-      machinery(
-          "consensus",
-          ProtocolTables.CONSENSUS,
-          Machinery::consensus,
-          "Raft settings of the etcd nodes.");
-  private static final Field<Scenario, StoreSettings> STORE =
-      machinery("store", ProtocolTables.STORE, Machinery::store, "Quorum store settings.");
-  private static final Field<Scenario, ReplicationSettings> REPLICATION =
-      machinery(
-          "replication",
-          ReplicationTable.REPLICATION,
-          Machinery::replication,
-          "MySQL replication settings.");
+  private static final List<Field<Scenario, ?>> SECTIONS =
+      Section.all().stream().<Field<Scenario, ?>>map(Section::field).toList();
   private static final Field<Scenario, ClockSettings> CLOCKS =
       machinery(
           "clocks",
@@ -77,8 +62,6 @@ final class ScenarioTable {
       machinery("links", LinkTable.LINKS, Machinery::links, "Network latency, loss and bandwidth.");
   private static final Field<Scenario, NodeSettings> NODES =
       machinery("nodes", MachineTables.NODES, Machinery::nodes, "CPU and disk settings.");
-  private static final Field<Scenario, CallGraph> SERVICES =
-      machinery("services", ServiceTable.GRAPH, Machinery::services, "Service call graph.");
   private static final Field<Scenario, RetentionSettings> RETENTION =
       machinery("retention", RetentionTable.RETENTION, Machinery::retention, "History limits.");
   private static final Field<Scenario, List<Workload>> WORKLOADS =
@@ -147,13 +130,10 @@ final class ScenarioTable {
           .with(START)
           .with(DURATION)
           .with(TOPOLOGY)
-          .with(CONSENSUS)
-          .with(STORE)
-          .with(REPLICATION)
+          .withAll(SECTIONS)
           .with(CLOCKS)
           .with(LINKS)
           .with(NODES)
-          .with(SERVICES)
           .with(RETENTION)
           .with(WORKLOADS)
           .with(TIMELINE)
@@ -202,14 +182,11 @@ final class ScenarioTable {
         values.get(DURATION),
         values.get(TOPOLOGY),
         new Machinery(
-            values.get(CONSENSUS),
-            values.get(STORE),
-            values.get(REPLICATION),
             values.get(CLOCKS),
             values.get(LINKS),
             values.get(NODES),
-            values.get(SERVICES),
-            values.get(RETENTION)),
+            values.get(RETENTION),
+            SECTIONS.stream().<Object>map(values::get).toList()),
         values.get(WORKLOADS),
         values.get(TIMELINE),
         values.get(REMEDIES),
@@ -267,23 +244,19 @@ final class ScenarioTable {
   static Names names(Values values, Predicate<String> certainPaths) {
     boolean topologyRead = values.isComplete(List.of(TOPOLOGY));
     Topology topology = topologyRead ? values.get(TOPOLOGY) : TEMPLATE.topology();
-    List<Member> members =
-        topology.nodes().stream()
-            .map(node -> new Member(node.id(), node.role().label(), node.region()))
-            .toList();
+
     List<Workload> workloads =
         certainPaths.test(WORKLOADS.key()) ? values.get(WORKLOADS) : List.of();
     return new Names(
         topologyRead && certainPaths.test(TOPOLOGY.key()),
         values.isSound(DURATION) ? values.get(DURATION) : LONGEST,
         topology.regions().stream().map(Region::name).toList(),
-        values.get(STORE).keyspaces().stream().map(Keyspace::name).toList(),
         workloads.stream().map(Workload::name).toList(),
-        members,
-        certainPaths.test(SERVICES.key()) ? values.get(SERVICES) : null,
-        certainPaths.test(STORE.key())
-            ? new Releases(values.get(STORE).software().releases())
-            : Releases.ALIKE,
+        topology.members(),
+        SECTIONS.stream()
+            .filter(each -> certainPaths.test(each.key()))
+            .<Object>map(values::get)
+            .toList(),
         Model.of(values.get(MODEL)));
   }
 }

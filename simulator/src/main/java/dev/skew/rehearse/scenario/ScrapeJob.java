@@ -1,29 +1,41 @@
 package dev.skew.rehearse.scenario;
 
-import java.util.Locale;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The scrape jobs of a simulated cluster. Each label is the default job name. */
-public enum ScrapeJob implements Labelled {
-  NODE(9100),
-  ETCD(2379),
-  MYSQL(9104),
-  STORE(7070),
-  SERVICE(8080),
-  CLIENT(8080);
+/**
+ * A scrape job of a simulated cluster.
+ *
+ * @param label the default job name
+ * @param port the metrics port. Clients on the same node use consecutive ports from this one.
+ * @param pattern finds the names that such a job commonly has
+ */
+public record ScrapeJob(String label, int port, String pattern) implements Comparable<ScrapeJob> {
 
-  private final int port;
+  public static final ScrapeJob NODE = new ScrapeJob("node", 9100, "^nodes?$|node.?exporter");
+  public static final ScrapeJob CLIENT = new ScrapeJob(Topology.CLIENT, 8080, "^clients?$");
 
-  ScrapeJob(int port) {
-    this.port = port;
+  private static final List<ScrapeJob> ALL = list();
+
+  private static List<ScrapeJob> list() {
+    List<ScrapeJob> all = new ArrayList<>(List.of(NODE));
+    SystemSchema.all()
+        .forEach(
+            each -> all.add(new ScrapeJob(each.name(), each.metricsPort(), each.jobPattern())));
+    all.add(CLIENT);
+    return List.copyOf(all);
+  }
+
+  public static List<ScrapeJob> all() {
+    return ALL;
+  }
+
+  public static ScrapeJob named(String label) {
+    return ALL.stream().filter(job -> job.label.equals(label)).findFirst().orElseThrow();
   }
 
   @Override
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** The metrics port. Clients on the same node use consecutive ports from this one. */
-  public int port() {
-    return port;
+  public int compareTo(ScrapeJob other) {
+    return Integer.compare(ALL.indexOf(this), ALL.indexOf(other));
   }
 }

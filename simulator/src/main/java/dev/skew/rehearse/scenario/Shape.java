@@ -9,7 +9,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * What a value of a scenario file looks like: how it is read, what the schema says of it and what
  * the reference says of it, side by side so that they cannot differ.
  */
-interface Shape<T> {
+public interface Shape<T> {
 
   /**
    * Reads a value.

@@ -3,11 +3,11 @@ package dev.skew.rehearse.scenario;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Nodes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Shapes that are made of other shapes. */
-final class Shapes {
+public final class Shapes {
 
   private Shapes() {}
 
@@ -28,11 +28,15 @@ final class Shapes {
     return ordered;
   }
 
-  static <E extends Enum<E> & Labelled> Shape<E> choice(E[] values) {
-    return new ChoiceShape<>(List.of(values));
+  public static <E extends Enum<E> & Labelled> Shape<E> choice(E[] values) {
+    return choice(List.of(values), Labelled::label);
   }
 
-  static <V> Shape<List<V>> list(Shape<V> element, int min, int max) {
+  static <E> Shape<E> choice(List<E> values, Function<E, String> label) {
+    return new ChoiceShape<>(values, label);
+  }
+
+  public static <V> Shape<List<V>> list(Shape<V> element, int min, int max) {
     return new ListShape<>(element, min, max);
   }
 
@@ -50,13 +54,13 @@ final class Shapes {
   private static final int MANY = 12;
 
   /** One of a few words. */
-  private record ChoiceShape<E extends Enum<E> & Labelled>(List<E> values) implements Shape<E> {
+  private record ChoiceShape<E>(List<E> values, Function<E, String> label) implements Shape<E> {
 
     @Override
     public @Nullable E read(Node node, Place place, @Nullable E base) {
       if (Nodes.isText(node)) {
         for (E value : values) {
-          if (value.label().equals(Nodes.text(node))) {
+          if (label.apply(value).equals(Nodes.text(node))) {
             return value;
           }
         }
@@ -76,7 +80,7 @@ final class Shapes {
     }
 
     private List<String> labels() {
-      return values.stream().map(Labelled::label).toList();
+      return values.stream().map(label).toList();
     }
 
     @Override
@@ -102,7 +106,7 @@ final class Shapes {
 
     @Override
     public String write(E value) {
-      return value.label();
+      return label.apply(value);
     }
   }
 
@@ -252,9 +256,5 @@ final class Shapes {
     public String write(Optional<V> value) {
       return value.map(shape::write).orElse("");
     }
-  }
-
-  static List<String> labels(Labelled... values) {
-    return Arrays.stream(values).map(Labelled::label).toList();
   }
 }

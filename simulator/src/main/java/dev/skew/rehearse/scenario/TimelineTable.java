@@ -1,14 +1,14 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Nodes;
-import dev.skew.world.fault.FaultGrammar;
-import dev.skew.world.fault.FaultGrammar.Given;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.TimelineEntry.Repeat;
 import dev.skew.world.fault.TimelineEntry.Window;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.grammar.FaultGrammar.Given;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

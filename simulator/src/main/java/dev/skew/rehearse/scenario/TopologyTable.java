@@ -1,7 +1,8 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.rehearse.scenario.Topology.Node;
-import dev.skew.rehearse.scenario.Topology.Role;
+import dev.skew.world.plugin.Plugin;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import dev.skew.world.version.Version;
@@ -12,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The fields of {@code topology}. */
 final class TopologyTable {
@@ -20,7 +24,7 @@ final class TopologyTable {
 
   /** So many nodes of one role; their regions in turn. */
   private record Group(
-      Role role,
+      String role,
       Optional<String> service,
       int count,
       List<Region> regions,
@@ -29,15 +33,19 @@ final class TopologyTable {
 
     /** What the nodes' names begin with. */
     String prefix() {
-      return service.orElse(role.label());
+      return service.orElse(role);
     }
   }
 
   /** The fields of a topology as a file has them. */
   private record Parts(List<String> regions, List<Group> groups) {}
 
-  private static final Field<Group, Role> ROLE =
-      Field.required("role", Shapes.choice(Role.values()), Group::role, "Node role.");
+  private static final List<String> ROLES =
+      Stream.concat(SystemSchema.all().stream().map(Plugin::name), Stream.of(Topology.CLIENT))
+          .toList();
+
+  private static final Field<Group, String> ROLE =
+      Field.required("role", Shapes.choice(ROLES, role -> role), Group::role, "Node role.");
   private static final Field<Group, Optional<String>> SERVICE =
       Field.of(
           "service",
@@ -68,7 +76,7 @@ final class TopologyTable {
   private static final ObjectShape<Group> GROUP =
       ObjectShape.of(
               "node-group",
-              new Group(Role.ETCD, Optional.empty(), 1, List.of(), new Version(2, 1, 0), false),
+              new Group("", Optional.empty(), 1, List.of(), new Version(2, 1, 0), false),
               "Nodes of one role.")
           .with(ROLE)
           .with(SERVICE)
@@ -123,15 +131,18 @@ final class TopologyTable {
 
   private static void checkService(Values values) {
     Optional<String> service = values.get(SERVICE);
-    if (values.get(ROLE) != Role.SERVICE) {
-      service.ifPresent(name -> values.reject(SERVICE, "is only valid with role service"));
+    Optional<SystemSchema> system = system(values).filter(SystemSchema::runsServices);
+    if (system.isEmpty()) {
+      service.ifPresent(name -> values.reject(SERVICE, onlyWith(SystemSchema::runsServices)));
       return;
     }
     if (service.isEmpty()) {
-      values.reject("role service requires the key service, which names the service to run");
+      values.reject(
+          "role %s requires the key service, which names the service to run"
+              .formatted(values.get(ROLE)));
       return;
     }
-    if (Shapes.labels(Role.values()).contains(service.get())) {
+    if (ROLES.contains(service.get())) {
       values.reject(SERVICE, "must not be the name of a role, got " + service.get());
       return;
     }
@@ -139,38 +150,41 @@ final class TopologyTable {
         .place()
         .later(
             names -> {
-              CallGraph graph = names.services();
-              if (graph != null && !graph.serviceNames().contains(service.get())) {
+              List<String> known = system.get().services(names);
+              if (!known.isEmpty() && !known.contains(service.get())) {
                 values
                     .place()
                     .child(SERVICE.key())
-                    .unknown(values.where(SERVICE), "service", service.get(), graph.serviceNames());
+                    .unknown(values.where(SERVICE), "service", service.get(), known);
               }
             });
   }
 
   private static void checkVersion(Values values) {
-    if (values.get(ROLE) == Role.STORE) {
-      values
-          .place()
-          .later(
-              names ->
-                  names
-                      .releases()
-                      .refusal(values.get(VERSION))
-                      .ifPresent(
-                          reason ->
-                              values.reject(
-                                  VERSION,
-                                  "must be one of store.versions (%s), got %s"
-                                      .formatted(names.releases().names(), values.get(VERSION)))));
-    }
+    values
+        .place()
+        .later(
+            names ->
+                system(values)
+                    .flatMap(system -> system.checkVersion(values.get(VERSION), names))
+                    .ifPresent(reason -> values.reject(VERSION, reason)));
   }
 
   private static void checkSpare(Values values) {
-    if (values.get(SPARE) && values.get(ROLE) != Role.ETCD) {
-      values.reject(SPARE, "is only valid with role etcd");
+    if (values.get(SPARE) && system(values).filter(SystemSchema::allowsSpares).isEmpty()) {
+      values.reject(SPARE, onlyWith(SystemSchema::allowsSpares));
     }
+  }
+
+  private static Optional<SystemSchema> system(Values values) {
+    return Plugins.named(SystemSchema.class, values.get(ROLE));
+  }
+
+  private static String onlyWith(Predicate<SystemSchema> supports) {
+    return SystemSchema.all().stream()
+        .filter(supports)
+        .map(Plugin::name)
+        .collect(Collectors.joining(" or ", "is only valid with role ", ""));
   }
 
   private static void refuseTooMany(Values values) {
@@ -181,25 +195,26 @@ final class TopologyTable {
   }
 
   private static void refuseEmptyServices(Values values) {
-    List<String> named =
-        values.get(GROUPS).stream().flatMap(group -> group.service().stream()).toList();
-    values
-        .place()
-        .later(
-            names -> {
-              CallGraph graph = names.services();
-              if (!names.certain() || graph == null || named.isEmpty()) {
-                return;
-              }
-              for (String service : graph.serviceNames()) {
-                if (!named.contains(service)) {
-                  values.reject(
-                      GROUPS,
-                      "has no instances of %s; add { role: service, service: %s }"
-                          .formatted(service, service));
+    for (SystemSchema system : SystemSchema.all()) {
+      List<String> named =
+          values.get(GROUPS).stream()
+              .filter(group -> group.role().equals(system.name()))
+              .flatMap(group -> group.service().stream())
+              .toList();
+      values
+          .place()
+          .later(
+              names -> {
+                for (String service : system.services(names)) {
+                  if (names.certain() && !named.isEmpty() && !named.contains(service)) {
+                    values.reject(
+                        GROUPS,
+                        "has no instances of %s; add { role: %s, service: %s }"
+                            .formatted(service, system.name(), service));
+                  }
                 }
-              }
-            });
+              });
+    }
   }
 
   private static int total(List<Group> groups) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The fields of one record while it is read. */
-final class Values {
+public final class Values {
 
   private final Node node;
   private final Place place;
@@ -62,11 +62,11 @@ final class Values {
   }
 
   /** Whether the file itself has the field, right or wrong. */
-  boolean isGiven(Field<?, ?> field) {
+  public boolean isGiven(Field<?, ?> field) {
     return nodes.containsKey(field.key());
   }
 
-  <V> V get(Field<?, V> field) {
+  public <V> V get(Field<?, V> field) {
     return Objects.requireNonNull(find(field), field.key());
   }
 
@@ -81,7 +81,7 @@ final class Values {
   }
 
   /** Reports that a field does not fit the others. */
-  void reject(Field<?, ?> field, String message) {
+  public void reject(Field<?, ?> field, String message) {
     reject(field, 0, message);
   }
 
@@ -100,7 +100,7 @@ final class Values {
     place.problem(node, message);
   }
 
-  Place place() {
+  public Place place() {
     return place;
   }
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What one kind of clients does.
  *
  * @param name unique within the scenario
- * @param target whom it asks
+ * @param targetName the name of its {@link WorkloadTarget}
  * @param region only clients of this region take part, or null for all
  * @param carryContext whether a session hands in what it has seen so far with each request
  * @param waitForPosition whether a session's reads of replicas wait for what it has seen so far
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Workload(
     String name,
-    Target target,
+    String targetName,
     @Nullable Region region,
     Arrival arrival,
     Keys keys,
@@ -35,7 +36,40 @@ public record Workload(
     Duration start,
     @Nullable Duration stop) {
 
-  /** Whom a workload asks. */
+  public Workload(
+      String name,
+      Target target,
+      @Nullable Region region,
+      Arrival arrival,
+      Keys keys,
+      Mix mix,
+      boolean carryContext,
+      boolean waitForPosition,
+      Route route,
+      Requests requests,
+      Duration start,
+      @Nullable Duration stop) {
+    this(
+        name,
+        target.label(),
+        region,
+        arrival,
+        keys,
+        mix,
+        carryContext,
+        waitForPosition,
+        route,
+        requests,
+        start,
+        stop);
+  }
+
+  /** The target, if it is a built-in one; see {@link #targetName}. */
+  public Target target() {
+    return Target.valueOf(targetName.toUpperCase(Locale.ROOT));
+  }
+
+  /** The built-in targets. */
   public enum Target implements Labelled {
     CONSENSUS("consensus", Topology.Role.ETCD),
     STORE("store", Topology.Role.STORE),

@@ -6,8 +6,8 @@ import dev.skew.rehearse.scenario.Workload.Mix;
 import dev.skew.rehearse.scenario.Workload.Requests;
 import dev.skew.rehearse.scenario.Workload.Route;
 import dev.skew.rehearse.scenario.Workload.Skew;
-import dev.skew.rehearse.scenario.Workload.Target;
 import dev.skew.rehearse.scenario.Workload.Way;
+import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The fields of a workload. */
 final class WorkloadTable {
@@ -165,7 +166,7 @@ final class WorkloadTable {
   /** The fields of a workload as a file has them. */
   private record Parts(
       String name,
-      Target target,
+      WorkloadTarget target,
       Optional<Region> region,
       Optional<Arrival.Open> open,
       Optional<Arrival.Closed> closed,
@@ -181,7 +182,7 @@ final class WorkloadTable {
   private static final Parts TEMPLATE =
       new Parts(
           "",
-          Target.CONSENSUS,
+          new WorkloadTarget("", "", "", List.of()),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -196,10 +197,10 @@ final class WorkloadTable {
 
   private static final Field<Parts, String> NAME =
       Field.required("name", Scalars.name("a name"), Parts::name, "Unique workload name.");
-  private static final Field<Parts, Target> TARGET =
+  private static final Field<Parts, WorkloadTarget> TARGET =
       Field.required(
           "target",
-          Shapes.choice(Target.values()),
+          Shapes.choice(WorkloadTarget.all(), WorkloadTarget::name),
           Parts::target,
           "System that receives the load.");
   private static final Field<Parts, Optional<Region>> REGION =
@@ -370,7 +371,7 @@ final class WorkloadTable {
         parts.open().<Arrival>map(open -> open).orElseGet(() -> parts.closed().orElseThrow());
     return new Workload(
         parts.name(),
-        parts.target(),
+        parts.target().name(),
         parts.region().orElse(null),
         arrival,
         new Keys(keys.keyspace().map(name -> name + ":").orElse("") + prefix, keys.count(), skew),
@@ -391,10 +392,9 @@ final class WorkloadTable {
   }
 
   private static void checkRoute(Values values) {
-    Target target = values.get(TARGET);
-    boolean led = target == Target.CONSENSUS || target == Target.REPLICAS;
-    if (!led && values.get(ROUTE).way() == Way.LEADER) {
-      values.reject(ROUTE, "cannot be leader: target %s has no leader".formatted(target.label()));
+    WorkloadTarget target = values.get(TARGET);
+    if (!target.has(Feature.LEADER_ROUTE) && values.get(ROUTE).way() == Way.LEADER) {
+      values.reject(ROUTE, "cannot be leader: target %s has no leader".formatted(target.name()));
     }
   }
 
@@ -407,7 +407,7 @@ final class WorkloadTable {
 
   private static void checkMixFits(Values values) {
     Mix mix = values.get(MIX_OF);
-    Target target = values.get(TARGET);
+    WorkloadTarget target = values.get(TARGET);
     List<Consistency> fitting = target.reads();
     for (Consistency consistency : mix.reads().keySet()) {
       if (!fitting.contains(consistency)) {
@@ -415,24 +415,25 @@ final class WorkloadTable {
             MIX_OF,
             "target %s does not support %s reads; supported read types: %s"
                 .formatted(
-                    target.label(),
+                    target.name(),
                     consistency.label(),
                     String.join(", ", fitting.stream().map(Consistency::label).toList())));
       }
     }
-    if (target != Target.CONSENSUS && mix.compareAndSet() + mix.transaction() > 0) {
+    if (!target.has(Feature.TRANSACTIONS) && mix.compareAndSet() + mix.transaction() > 0) {
       values.reject(
           MIX_OF,
-          "target %s does not support compareAndSet or transaction".formatted(target.label()));
+          "target %s does not support compareAndSet or transaction".formatted(target.name()));
     }
-    if (target == Target.SERVICES && mix.delete() > 0) {
-      values.reject(MIX_OF, "target services does not support delete; use read or write");
+    if (!target.has(Feature.DELETE) && mix.delete() > 0) {
+      values.reject(
+          MIX_OF, "target %s does not support delete; use read or write".formatted(target.name()));
     }
   }
 
   private static void checkWait(Values values) {
-    if (values.get(WAIT_FOR_POSITION) && values.get(TARGET) != Target.REPLICAS) {
-      values.reject(WAIT_FOR_POSITION, "is only valid with target replicas");
+    if (values.get(WAIT_FOR_POSITION) && !values.get(TARGET).has(Feature.READ_REPLICAS)) {
+      values.reject(WAIT_FOR_POSITION, onlyWith(Feature.READ_REPLICAS));
     }
   }
 
@@ -441,13 +442,12 @@ final class WorkloadTable {
         .place()
         .later(
             names -> {
-              Topology.Role asked = values.get(TARGET).role();
-              if (names.certain() && names.count(asked) == 0) {
+              String asked = values.get(TARGET).role();
+              if (names.certain() && names.withRole(asked).isEmpty()) {
                 values.reject(
-                    TARGET,
-                    "requires nodes of role " + asked.label() + "; add them to topology.nodes");
+                    TARGET, "requires nodes of role " + asked + "; add them to topology.nodes");
               }
-              if (names.certain() && names.count(Topology.Role.CLIENT) == 0) {
+              if (names.certain() && names.withRole(Topology.CLIENT).isEmpty()) {
                 values.reject("requires nodes of role client; add them to topology.nodes");
               }
             });
@@ -455,16 +455,24 @@ final class WorkloadTable {
 
   private static void checkKeyspace(Values values) {
     Optional<String> keyspace = values.get(KEYS_OF).keyspace();
-    if (keyspace.isPresent() && values.get(TARGET) != Target.STORE) {
-      values.reject(KEYS_OF, "keyspace is only valid with target store");
+    if (keyspace.isPresent() && !values.get(TARGET).has(Feature.KEYSPACES)) {
+      values.reject(KEYS_OF, "keyspace " + onlyWith(Feature.KEYSPACES));
     } else if (keyspace.isPresent()) {
       Place place = values.place().child(KEYS_OF.key());
       place.later(
           names -> {
-            if (!names.keyspaces().contains(keyspace.get())) {
-              place.unknown(values.where(KEYS_OF), "keyspace", keyspace.get(), names.keyspaces());
+            List<String> known = SystemSchema.of(values.get(TARGET).role()).keyspaces(names);
+            if (!known.isEmpty() && !known.contains(keyspace.get())) {
+              place.unknown(values.where(KEYS_OF), "keyspace", keyspace.get(), known);
             }
           });
     }
+  }
+
+  private static String onlyWith(Feature feature) {
+    return WorkloadTarget.all().stream()
+        .filter(target -> target.has(feature))
+        .map(WorkloadTarget::name)
+        .collect(Collectors.joining(" or ", "is only valid with target ", ""));
   }
 }

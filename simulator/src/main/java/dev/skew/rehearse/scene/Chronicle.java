@@ -4,11 +4,9 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.observe.log.LogRecord;
-import dev.skew.world.node.EtcdLogged;
+import dev.skew.world.network.NetworkEvent;
 import dev.skew.world.node.MachineChanged;
-import dev.skew.world.raft.RaftNotice;
-import dev.skew.world.raft.Role;
-import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +30,7 @@ public final class Chronicle implements TraceListener {
   private static final int CAMPAIGNS = LEVELS.size();
   private static final String LEADER = "leader";
 
+  private final List<SceneSource> sources = Plugins.of(SceneSource.class);
   private final LineCounts lines = new LineCounts(CAMPAIGNS + 1);
   private final Deque<Phase> ended = new ArrayDeque<>();
   private final Map<NodeId, Phase> leading = new HashMap<>(); // sorted when it is read
@@ -53,25 +52,15 @@ public final class Chronicle implements TraceListener {
   /** Takes a line of the log in. */
   public void onLine(long atNanos, LogRecord line) {
     lines.add(atNanos, LEVELS.indexOf(line.line().level()));
-    if (isLandmark(line)) {
+    if (line.line().node() == null
+        || sources.stream().anyMatch(each -> each.isLandmark(line.line().event()))) {
       keep(landmarks, new Landmark(atNanos, line));
     }
   }
 
-  private static boolean isLandmark(LogRecord line) {
-    TraceEvent event = line.line().event();
-    return line.line().node() == null
-        || event instanceof ReplicaEvent.Promoted
-        || (event instanceof EtcdLogged logged
-            && logged.notice() instanceof RaftNotice.RoleChanged changed
-            && changed.to() == Role.LEADER);
-  }
-
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
-    if (event instanceof EtcdLogged logged) {
-      onRaft(atNanos, logged);
-    } else if (event instanceof MachineChanged changed) {
+    if (event instanceof MachineChanged changed) {
       end(ailing, changed.node(), atNanos);
       if (changed.status().equals("down")) {
         end(leading, changed.node(), atNanos);
@@ -79,17 +68,19 @@ public final class Chronicle implements TraceListener {
       if (!changed.status().equals("running")) {
         begin(ailing, changed.node(), changed.status(), atNanos);
       }
+    } else if (!(event instanceof NetworkEvent)) {
+      sources.forEach(each -> each.chronicle(this, atNanos, event));
     }
   }
 
-  private void onRaft(long atNanos, EtcdLogged logged) {
-    if (logged.notice() instanceof RaftNotice.CampaignStarted) {
-      lines.add(atNanos, CAMPAIGNS);
-    } else if (logged.notice() instanceof RaftNotice.RoleChanged changed) {
-      end(leading, logged.node(), atNanos);
-      if (changed.to() == Role.LEADER) {
-        begin(leading, logged.node(), LEADER, atNanos);
-      }
+  public void onCampaign(long atNanos) {
+    lines.add(atNanos, CAMPAIGNS);
+  }
+
+  public void onRoleChanged(long atNanos, NodeId node, boolean isLeader) {
+    end(leading, node, atNanos);
+    if (isLeader) {
+      begin(leading, node, LEADER, atNanos);
     }
   }
 

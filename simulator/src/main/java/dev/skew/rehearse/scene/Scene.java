@@ -1,7 +1,7 @@
 package dev.skew.rehearse.scene;
 
 import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.simulation.Premises;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.world.node.NodeHandle;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,11 @@
 package dev.skew.rehearse.scene;
 
 import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.simulation.Premises;
-import dev.skew.world.node.EtcdServer;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
-import dev.skew.world.node.StoreServer;
-import dev.skew.world.raft.RaftState;
+import dev.skew.world.node.PeerStatus;
+import dev.skew.world.node.PeerStatus.Consensus;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,50 +43,24 @@ public record SceneNode(
   }
 
   /**
-   * What a member says of its group.
-   *
-   * @param role as {@code follower}
-   * @param leader whom it follows, null for nobody
-   */
-  public record Consensus(String role, long term, long commitIndex, @Nullable NodeId leader) {
-
-    static Consensus of(RaftState state) {
-      return new Consensus(state.role().label(), state.term(), state.commit(), state.leader());
-    }
-  }
-
-  /**
    * @param machine one with a server
    */
   static SceneNode of(Premises premises, Machine machine, NodeHandle handle) {
     NodeProcess process = handle.process();
+    PeerStatus peers =
+        process == null ? new PeerStatus(null, List.of(), List.of()) : process.peerStatus();
     NodeId id = machine.id();
     return new SceneNode(
         id,
         machine.role(),
         machine.region().name(),
         handle.isPowered() ? handle.status() : "off",
-        (process instanceof StoreServer store ? store.version() : machine.version())
-            .toString()
-            .substring(1),
+        machine.runningVersion().toString().substring(1),
         premises.dateNanos(id) - premises.dateNanos(null),
         handle.waitNanos(),
         premises.isCordoned(id),
-        process instanceof EtcdServer member ? Consensus.of(member.state()) : null,
-        misses(process),
-        process instanceof StoreServer store ? store.node().quarantined() : List.of());
-  }
-
-  private static List<NodeId> misses(@Nullable NodeProcess process) {
-    if (process instanceof StoreServer store) {
-      return store.node().suspects();
-    }
-    if (process instanceof EtcdServer member) {
-      List<NodeId> connected = member.counters().connectedPeers();
-      return member.state().configuration().members().stream()
-          .filter(peer -> !peer.equals(member.state().self()) && !connected.contains(peer))
-          .toList();
-    }
-    return List.of();
+        peers.consensus(),
+        peers.missing(),
+        peers.quarantined());
   }
 }

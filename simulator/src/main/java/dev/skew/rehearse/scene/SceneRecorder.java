@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scene;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.Premises;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -5,9 +5,7 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.WireMessage;
-import dev.skew.world.quorum.StoreMessage;
-import dev.skew.world.quorum.StoreMessage.Cause;
-import dev.skew.world.raft.RaftMessage;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * Finds writes in the messages that machines have sent each other: who was sent a copy, who
  * acknowledged it, and from when on it was safe.
  */
-final class WriteReader {
+public final class WriteReader {
 
   private static final long NEVER = -1;
 
   /** Whatever arrived from then on is known; what was sent before may have answers that are not. */
   private final long sinceNanos;
+
+  private final List<SceneSource> sources = Plugins.of(SceneSource.class);
 
   private final Map<Call, Draft> stored = new LinkedHashMap<>();
   private final Map<NodeId, NavigableMap<Long, Draft>> logged = new TreeMap<>();
@@ -98,72 +98,70 @@ final class WriteReader {
   /** Takes in a message; they come in the order of their arrival. */
   void read(MessageDelivered event, long atNanos) {
     WireMessage message = event.message();
-    if (message instanceof RaftMessage raft) {
-      readRaft(event, raft, atNanos);
-    } else if (message instanceof StoreMessage.Encoded encoded) {
-      readStore(event, encoded.message(), atNanos);
-    } else if (message instanceof StoreMessage store) {
-      readStore(event, store, atNanos);
-    } else if (message instanceof ClientRequest request) {
-      ask(new Call(event.from(), event.to(), request.id()), request);
+    if (message instanceof ClientRequest request) {
+      onRequest(event, request.id(), request);
     } else if (message instanceof ClientResponse response) {
-      answer(new Call(event.to(), event.from(), response.id()), response, event.sentNanos());
+      onResponse(event, response.id(), response);
+    } else {
+      sources.forEach(each -> each.readWrites(this, event, atNanos));
     }
   }
 
-  private void readStore(MessageDelivered event, StoreMessage message, long atNanos) {
-    if (message instanceof StoreMessage.Mutate mutate && mutate.cause() == Cause.WRITE) {
-      String key = mutate.keyed().key();
-      stored
-          .computeIfAbsent(
-              new Call(event.from(), event.from(), mutate.id()),
-              call -> new Draft(key, wishes.get(new Wish(event.from(), key))))
-          .send(event.to(), event.sentNanos(), atNanos);
-    } else if (message instanceof StoreMessage.Mutated done && done.isStored()) {
-      Draft draft = stored.get(new Call(event.to(), event.to(), done.id()));
-      if (draft != null && done.cause() == Cause.WRITE) {
-        draft.hear(event.from(), atNanos);
-      }
-    } else if (message instanceof StoreMessage.Forward forward) {
-      ask(new Call(event.from(), event.to(), forward.id()), forward.request());
-    } else if (message instanceof StoreMessage.Forwarded back) {
-      answer(new Call(event.to(), event.from(), back.id()), back.response(), event.sentNanos());
+  /** A coordinator has sent a replica the copy of a write. */
+  public void onCopySent(MessageDelivered event, long id, String key, long atNanos) {
+    stored
+        .computeIfAbsent(
+            new Call(event.from(), event.from(), id),
+            call -> new Draft(key, wishes.get(new Wish(event.from(), key))))
+        .send(event.to(), event.sentNanos(), atNanos);
+  }
+
+  public void onCopyStored(MessageDelivered event, long id, long atNanos) {
+    Draft draft = stored.get(new Call(event.to(), event.to(), id));
+    if (draft != null) {
+      draft.hear(event.from(), atNanos);
     }
   }
 
-  private void ask(Call call, ClientRequest request) {
+  /** A leader has sent the log entries with these indexes. */
+  public void onEntriesSent(MessageDelivered event, long first, long last, long atNanos) {
+    NavigableMap<Long, Draft> log = logOf(event.from());
+    log.computeIfAbsent(last, index -> new Draft("entry " + index, null));
+    log.subMap(first, true, last, true)
+        .values()
+        .forEach(draft -> draft.send(event.to(), event.sentNanos(), atNanos));
+  }
+
+  /** A leader tells everybody at once that it has committed something. */
+  public void onCommitted(MessageDelivered event, long index) {
+    logOf(event.from())
+        .headMap(index, true)
+        .values()
+        .forEach(draft -> draft.reachQuorum(event.sentNanos()));
+  }
+
+  public void onEntriesStored(MessageDelivered event, long index, long atNanos) {
+    logOf(event.to())
+        .headMap(index, true)
+        .values()
+        .forEach(draft -> draft.hear(event.from(), atNanos));
+  }
+
+  private NavigableMap<Long, Draft> logOf(NodeId leader) {
+    return logged.computeIfAbsent(leader, node -> new TreeMap<>());
+  }
+
+  public void onRequest(MessageDelivered event, long id, ClientRequest request) {
+    Call call = new Call(event.from(), event.to(), id);
     if (request.operation().isWrite()) {
       wishes.put(new Wish(call.asked(), request.operation().keys().get(0)), call);
     }
   }
 
-  private void answer(Call call, ClientResponse response, long sentNanos) {
-    answers.put(call, new Answer(sentNanos, response.outcome() == Outcome.OK));
-  }
-
-  private void readRaft(MessageDelivered event, RaftMessage message, long atNanos) {
-    if (message instanceof RaftMessage.AppendEntries append) {
-      NavigableMap<Long, Draft> log =
-          logged.computeIfAbsent(event.from(), leader -> new TreeMap<>());
-      if (!append.entries().isEmpty()) {
-        long last = append.entries().last().index();
-        log.computeIfAbsent(last, index -> new Draft("entry " + index, null));
-        log.subMap(append.entries().first().index(), true, last, true)
-            .values()
-            .forEach(draft -> draft.send(event.to(), event.sentNanos(), atNanos));
-      }
-      // A leader tells everybody at once that it has committed something.
-      log.headMap(append.commit(), true)
-          .values()
-          .forEach(draft -> draft.reachQuorum(event.sentNanos()));
-    } else if (message instanceof RaftMessage.AppendResponse response && !response.rejected()) {
-      NavigableMap<Long, Draft> log = logged.get(event.to());
-      if (log != null) {
-        log.headMap(response.index(), true)
-            .values()
-            .forEach(draft -> draft.hear(event.from(), atNanos));
-      }
-    }
+  public void onResponse(MessageDelivered event, long id, ClientResponse response) {
+    answers.put(
+        new Call(event.to(), event.from(), id),
+        new Answer(event.sentNanos(), response.outcome() == Outcome.OK));
   }
 
   /** The latest write of each coordinator of which everything is known, if there is any. */

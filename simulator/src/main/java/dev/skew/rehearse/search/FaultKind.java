@@ -11,16 +11,16 @@ import java.util.List;
  * @param targetFlag that takes a target
  * @param targets where, the fewest nodes first
  */
-record FaultKind(
+public record FaultKind(
     String name, String command, List<String> strengths, String targetFlag, List<String> targets) {
 
-  FaultKind {
+  public FaultKind {
     strengths = List.copyOf(strengths);
     targets = List.copyOf(targets);
   }
 
   /** The line of a scenario's timeline. */
-  String line(int strength, int target) {
+  public String line(int strength, int target) {
     String flags = strengths.get(strength);
     return command
         + " "

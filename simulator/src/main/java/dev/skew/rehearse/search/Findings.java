@@ -1,7 +1,7 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.simulation.Outage;
+import dev.skew.rehearse.measure.Outage;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.skew.rehearse.search;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.simulation.Alarm;
-import dev.skew.rehearse.simulation.AlertAudit;
-import dev.skew.rehearse.simulation.AlertDelivery;
 import java.util.List;
 
 /**

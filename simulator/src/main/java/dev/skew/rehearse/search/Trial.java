@@ -1,7 +1,7 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.rehearse.measure.Outage;
 import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.rehearse.simulation.Outage;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import java.util.List;

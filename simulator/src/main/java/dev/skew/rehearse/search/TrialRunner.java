@@ -1,19 +1,19 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.rehearse.measure.Outage;
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.AlertAudit;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.Outage;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
-import dev.skew.rehearse.simulation.RuleErrors;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;

@@ -1,15 +1,13 @@
 package dev.skew.rehearse.shell;
 
-import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
-import dev.skew.world.fault.QuarantineAct;
-import dev.skew.world.fault.RaftAct;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.util.function.Function;
 
 /** What tools change, as lines of the fault grammar. */
-final class Acts {
+public final class Acts {
 
   private Acts() {}
 
@@ -18,7 +16,7 @@ final class Acts {
    *
    * @param line must be one that the grammar understands
    */
-  static Turn of(String line, Function<Outcome, Turn> then) {
+  public static Turn of(String line, Function<Outcome, Turn> then) {
     try {
       return of(FaultGrammar.parse(line), then);
     } catch (FaultSyntaxException e) {
@@ -27,27 +25,22 @@ final class Acts {
   }
 
   /** One whose tool prints a text when it is done, or else why it is not, behind a word. */
-  static Turn of(String line, String success, String complaint) {
+  public static Turn of(String line, String success, String complaint) {
     return of(
         line,
         outcome ->
             outcome.isDone() ? Turn.print(success) : Turn.fail(1, complaint + outcome.said()));
   }
 
-  static Turn of(FaultScript script, Function<Outcome, Turn> then) {
+  public static Turn of(FaultScript script, Function<Outcome, Turn> then) {
     return act(script, false, then);
   }
 
   private static Turn act(FaultScript script, boolean isInjection, Function<Outcome, Turn> then) {
     boolean isAnswered =
-        script.steps().stream().anyMatch(step -> isAnswered(step.command().fault()));
+        script.steps().stream()
+            .anyMatch(step -> FaultTypes.of(step.command().fault()).isAnswered());
     return new Turn.Act(FaultGrammar.render(script), isInjection, isAnswered, then);
-  }
-
-  /** Members and stores are asked, and answer when they have done it; a signal has no answer. */
-  private static boolean isAnswered(Fault fault) {
-    return (fault instanceof RaftAct && !(fault instanceof RaftAct.StepDown))
-        || fault instanceof QuarantineAct;
   }
 
   /** {@code chaos ...}, as scenarios have it. */

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param host the machine on which it runs, null for the bastion
  * @param depth in how many other lines its line stands
  */
-record Call(String tool, List<String> words, String input, @Nullable NodeId host, int depth) {
+public record Call(
+    String tool, List<String> words, String input, @Nullable NodeId host, int depth) {
 
-  Call {
+  public Call {
     words = List.copyOf(words);
   }
 }

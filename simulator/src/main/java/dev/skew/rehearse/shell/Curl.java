@@ -1,10 +1,10 @@
 package dev.skew.rehearse.shell;
 
 import dev.skew.observe.table.Machine;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.shell.Flags.UnknownFlagException;
 import dev.skew.rehearse.shell.Hosts.Reach;
-import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.world.node.EtcdServer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code curl}, for what every process here has under HTTP: its metrics, and an etcd its health.
+ * {@code curl}, for what every process here has under HTTP: its metrics, and for some their health.
  */
 final class Curl {
 
@@ -69,12 +69,13 @@ final class Curl {
       return Turn.fail(
           7, "curl: (7) Failed to connect to %s port %s: Connection refused".formatted(name, port));
     }
-    EtcdCluster etcd = new EtcdCluster(hosts);
-    Optional<EtcdServer> member =
-        port.equals("2379") ? etcd.server(machine.id()) : Optional.empty();
-    if ("/health".equals(path) && member.isPresent()) {
-      boolean isWell = etcd.leaderBehind(machine.id()).isPresent();
-      return Turn.print("{\"health\":\"" + isWell + "\"}");
+    boolean isServer = port.equals(Integer.toString(ScrapeJob.named(machine.role()).port()));
+    Optional<String> health =
+        isServer && "/health".equals(path)
+            ? ToolProvider.of(machine).healthPage(hosts, machine.id())
+            : Optional.empty();
+    if (health.isPresent()) {
+      return Turn.print(health.get());
     }
     return "/metrics".equals(path) ? Turn.print(metrics) : Turn.print("404 page not found");
   }

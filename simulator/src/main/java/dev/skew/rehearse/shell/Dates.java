@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /** Dates as programs write them; all machines keep UTC. */
-final class Dates {
+public final class Dates {
 
   private static final DateTimeFormatter ISO = pattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'");
   private static final DateTimeFormatter DAY = pattern("EEE MMM ");
@@ -27,12 +27,12 @@ final class Dates {
   }
 
   /** With milliseconds, as logs have it. */
-  static String iso(long millis) {
+  public static String iso(long millis) {
     return ISO.format(at(millis * SimTime.MILLISECOND));
   }
 
   /** As {@code date} prints it in the C locale. */
-  static String unix(long nanos) {
+  public static String unix(long nanos) {
     OffsetDateTime date = at(nanos);
     return DAY.format(date)
         + "%2d".formatted(date.getDayOfMonth())
@@ -42,7 +42,7 @@ final class Dates {
   }
 
   /** As the programs of ntp date their messages ({@code humanlogtime}). */
-  static String humanLog(long nanos) {
+  public static String humanLog(long nanos) {
     OffsetDateTime date = at(nanos);
     return "%2d".formatted(date.getDayOfMonth()) + pattern(" MMM HH:mm:ss").format(date);
   }
@@ -52,7 +52,7 @@ final class Dates {
    *
    * @throws IllegalArgumentException for a directive that is not known here
    */
-  static String format(long nanos, String format) {
+  public static String format(long nanos, String format) {
     OffsetDateTime date = at(nanos);
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < format.length(); i++) {

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.shell;
 
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.ArrayList;

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
  * @param rest what is no flag
  * @param after what stands behind {@code --}
  */
-record Flags(Map<String, String> values, List<String> rest, List<String> after) {
+public record Flags(Map<String, String> values, List<String> rest, List<String> after) {
 
   private static final Pattern BLANK = Pattern.compile(" ");
 
   /** Names with blanks between them, in their order. */
-  static Set<String> names(String text) {
+  public static Set<String> names(String text) {
     return Collections.unmodifiableSet(new LinkedHashSet<>(List.of(BLANK.split(text, -1))));
   }
 
@@ -32,7 +32,7 @@ record Flags(Map<String, String> values, List<String> rest, List<String> after) 
    * @param switches those that take none
    * @throws UnknownFlagException for any other
    */
-  static Flags read(List<String> words, Set<String> withValue, Set<String> switches)
+  public static Flags read(List<String> words, Set<String> withValue, Set<String> switches)
       throws UnknownFlagException {
     Map<String, String> values = new LinkedHashMap<>();
     List<String> rest = new ArrayList<>();
@@ -79,7 +79,7 @@ record Flags(Map<String, String> values, List<String> rest, List<String> after) 
     return letters.chars().allMatch(each -> switches.contains(String.valueOf((char) each)));
   }
 
-  boolean has(String... names) {
+  public boolean has(String... names) {
     for (String name : names) {
       if (values.containsKey(name) && !"false".equals(values.get(name))) {
         return true;
@@ -89,7 +89,7 @@ record Flags(Map<String, String> values, List<String> rest, List<String> after) 
   }
 
   /** The value of the first of these flags that is there. */
-  String get(String fallback, String... names) {
+  public String get(String fallback, String... names) {
     for (String name : names) {
       String value = values.get(name);
       if (value != null) {
@@ -100,12 +100,12 @@ record Flags(Map<String, String> values, List<String> rest, List<String> after) 
   }
 
   /** The word at a place, or nothing. */
-  String word(int place) {
+  public String word(int place) {
     return place < rest.size() ? rest.get(place) : "";
   }
 
   /** A flag that a tool does not have. */
-  static final class UnknownFlagException extends Exception {
+  public static final class UnknownFlagException extends Exception {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.shell;
 
 import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.simulation.Premises;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The machines of a cluster, as somebody finds them who connects to them. */
-final class Hosts {
+public final class Hosts {
 
   /** What becomes of a connection. */
-  enum Reach {
+  public enum Reach {
     /** The process takes it. */
     ANSWERS,
     /** The machine is there, and nobody listens. */
@@ -27,7 +27,7 @@ final class Hosts {
     this.premises = premises;
   }
 
-  Premises premises() {
+  public Premises premises() {
     return premises;
   }
 
@@ -36,15 +36,15 @@ final class Hosts {
     return premises.machines().stream().filter(each -> each.handle() != null).toList();
   }
 
-  List<Machine> withRole(String role) {
+  public List<Machine> withRole(String role) {
     return servers().stream().filter(each -> each.role().equals(role)).toList();
   }
 
-  Optional<Machine> named(String name) {
+  public Optional<Machine> named(String name) {
     return servers().stream().filter(each -> each.id().name().equals(name)).findFirst();
   }
 
-  Machine machine(NodeId node) {
+  public Machine machine(NodeId node) {
     return premises.machines().get(node.index());
   }
 
@@ -57,7 +57,7 @@ final class Hosts {
    *
    * @param from where the connection begins; null for the bastion, whose network has no faults
    */
-  Reach reach(@Nullable NodeId from, NodeId to) {
+  public Reach reach(@Nullable NodeId from, NodeId to) {
     NodeHandle handle = machine(to).handle();
     if (handle == null
         || !handle.isPowered()

@@ -5,9 +5,9 @@ import static java.util.stream.Collectors.joining;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Resources.Named;
-import dev.skew.world.node.EtcdServer;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,18 +33,12 @@ final class KubectlChanges {
             outcome.isDone() ? Turn.print(success) : Turn.fail(1, "error: " + outcome.said()));
   }
 
-  /** {@code kill -TERM 1}: a leader hands over before it ends. Who ends is started again. */
+  /** {@code kill -TERM 1}; the process is started again. */
   static Turn kill(Machine pod, List<String> command) {
     if (!command.get(command.size() - 1).equals("1")) {
       return Turn.fail(1, "kill: no such process; the container runs only PID 1");
     }
-    boolean isLeader =
-        pod.handle() != null
-            && pod.handle().process() instanceof EtcdServer server
-            && server.state().isLeader();
-    return change(
-        (isLeader ? "chaos raft step-down --nodes " : "chaos node restart --nodes ") + pod.id(),
-        "");
+    return change(ToolProvider.of(pod).terminateCommand(pod), "");
   }
 
   /**
@@ -60,28 +54,25 @@ final class KubectlChanges {
         : change("chaos node " + command + " --nodes " + node.id(), name + command + "ed");
   }
 
-  /**
-   * A store that is drained is neither read from nor listened to any more, if a majority agrees.
-   * Others have data that no other machine could take over, and their disruption budget says no.
-   */
+  /** Cordons a node and evicts its pod, if its system can do without it. */
   Turn drain(Machine node, boolean isForced) {
     return cordon(node, "cordon")
         .andThen(
             cordoned ->
                 cordoned.exitCode() == 0
-                    ? evict(node.id(), node.role().equals("store"), isForced)
+                    ? evict(node.id(), ToolProvider.of(node).evictCommand(node.id(), isForced))
                         .andThen(evicted -> Turn.done(cordoned.then(evicted)))
                     : Turn.done(cordoned));
   }
 
-  private static Turn evict(NodeId node, boolean isStore, boolean isForced) {
+  private static Turn evict(NodeId node, Optional<String> command) {
     String refusal = "error when evicting pods/\"" + node + "\" -n \"default\": ";
-    if (!isStore) {
+    if (command.isEmpty()) {
       return Turn.fail(
           1, refusal + "Cannot evict pod as it would violate the pod's disruption budget.");
     }
     return Acts.of(
-        "chaos node quarantine --node " + node + (isForced ? " --force" : ""),
+        command.get(),
         outcome ->
             outcome.isDone()
                 ? Turn.print("pod/" + node + " evicted\nnode/" + node + " drained")
@@ -107,7 +98,7 @@ final class KubectlChanges {
   }
 
   /**
-   * Scales the front through which clients write, or adds read replicas.
+   * Scales the front through which clients write.
    *
    * @param done what is said to have happened, as {@code scaled}
    */
@@ -129,23 +120,10 @@ final class KubectlChanges {
     if (pods == null) {
       return Resources.notFound(what.kind(), what.name());
     }
-    List<Machine> spares =
-        hosts.withRole("mysql").stream()
-            .filter(each -> hosts.premises().isSpare(each.id()))
-            .toList();
-    int more = count - pods.size();
-    if (!what.name().equals("mysql") || more < 1 || more > spares.size()) {
-      return Turn.fail(
-          1,
-          ("error: cannot scale %s from %d to %d; only api-server can be scaled freely,"
-                  + " and mysql up to its spare nodes")
-              .formatted(what.name(), pods.size(), count));
-    }
-    return change(
-        spares.subList(0, more).stream()
-            .map(spare -> "chaos replication add-replica --node " + spare.id())
-            .collect(joining(" && ")),
-        "statefulset.apps/" + what.name() + " " + done);
+    return Turn.fail(
+        1,
+        "error: cannot scale %s from %d to %d; only api-server can be scaled"
+            .formatted(what.name(), pods.size(), count));
   }
 
   /**
@@ -163,9 +141,11 @@ final class KubectlChanges {
     return switch (verb) {
       case "status" -> Turn.print(status(what, pods));
       case "undo" ->
-          pods.stream().anyMatch(pod -> pod.role().equals("store"))
-              ? change("chaos deploy --rollback", name + " rolled back")
-              : Turn.fail(1, "error: no rollout history found for " + name);
+          pods.stream()
+              .findFirst()
+              .flatMap(pod -> ToolProvider.of(pod).rollbackCommand())
+              .map(line -> change(line, name + " rolled back"))
+              .orElseGet(() -> Turn.fail(1, "error: no rollout history found for " + name));
       case "restart" -> isFront ? Turn.print(name + " restarted") : restart(name, pods);
       default ->
           Turn.fail(

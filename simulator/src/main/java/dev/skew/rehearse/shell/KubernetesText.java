@@ -2,8 +2,8 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.table.Machine;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.world.node.NodeHandle;
-import dev.skew.world.node.StoreServer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +113,7 @@ final class KubernetesText {
     groups()
         .forEach(
             (name, pods) -> {
-              if (pods.get(0).role().equals("service")) {
+              if (SystemSchema.of(pods.get(0).role()).runsServices()) {
                 String all = String.valueOf(pods.size());
                 long ready = ready(pods);
                 table.add(name, ready + "/" + all, all, String.valueOf(ready), age());
@@ -127,7 +127,7 @@ final class KubernetesText {
     groups()
         .forEach(
             (name, pods) -> {
-              if (!pods.get(0).role().equals("service")) {
+              if (!SystemSchema.of(pods.get(0).role()).runsServices()) {
                 table.add(name, ready(pods) + "/" + pods.size(), age());
               }
             });
@@ -149,11 +149,7 @@ final class KubernetesText {
   }
 
   String describePod(Machine machine) {
-    NodeHandle handle = machine.handle();
-    String version =
-        handle != null && handle.process() instanceof StoreServer store
-            ? store.version().toString()
-            : machine.version().toString();
+
     return """
     Name:             %1$s
     Namespace:        default
@@ -171,7 +167,7 @@ final class KubernetesText {
             address("10.0.0.", machine),
             machine.role(),
             podStatus(machine),
-            version,
+            machine.runningVersion(),
             isReady(machine) ? "True" : "False",
             restarts(machine));
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What {@code help} and {@code man} say. */
-final class Manual {
+public final class Manual {
 
   /**
    * A tool's page.
@@ -26,21 +26,7 @@ final class Manual {
   private static final Map<String, Page> PAGES = new LinkedHashMap<>();
 
   static {
-    page(
-        "etcdctl",
-        "inspect and manage the etcd cluster",
-        """
-        etcdctl endpoint status [--cluster] [-w table|json|simple]
-        etcdctl endpoint health [--cluster] [-w table|json|simple]
-        etcdctl endpoint hashkv [--cluster]      compare data hashes across members
-        etcdctl member list [-w table|json|simple]
-        etcdctl member remove MEMBER_ID          permanent; requires a quorum of the other members
-        etcdctl member add NAME --peer-urls=URL  add a spare node
-        etcdctl move-leader MEMBER_ID
-        etcdctl get KEY [END] [--prefix] [--keys-only] [--limit=N] [--consistency=s] [-w json]
-          --endpoints=http://etcd-0:2379,...   members to query (default on the bastion: all)
-          --command-timeout=5s                 timeout per endpoint
-        """);
+    ToolSpec.all().forEach(tool -> page(tool.name(), tool.about(), tool.usage()));
     page(
         "kubectl",
         "inspect and manage nodes and pods",
@@ -57,30 +43,12 @@ final class Manual {
         kubectl patch deployment api-server -p '{"spec":{"replicas":0}}'
         """);
     page(
-        "ping",
-        "check reachability and round-trip time",
-        "ssh NODE ping [-c N] [-i SECONDS] OTHER\n");
-    page(
         "curl",
         "request a health or metrics endpoint",
         """
         curl http://etcd-0:2379/health
         curl -s http://NODE:9100/metrics | grep PATTERN     values from the last scrape
           -m SECONDS                                        timeout (default: 5)
-        """);
-    page("ntpq", "list a node's NTP peers", "ssh NODE ntpq -p\n");
-    page("chronyc", "show NTP status in chrony format", "ssh NODE chronyc tracking|sources\n");
-    page(
-        "date",
-        "show or set a node's clock",
-        "ssh NODE date [+FORMAT]\nssh NODE sudo date -s '+30 seconds'\n");
-    page("ntpdate", "step a node's clock to NTP time", "ssh NODE sudo ntpdate -b pool.ntp.org\n");
-    page(
-        "systemctl",
-        "manage a node's NTP daemon and server process",
-        """
-        ssh NODE sudo systemctl status|start|stop|restart ntp|chronyd
-        ssh NODE sudo systemctl status|restart etcd|store|mysqld
         """);
     page("alerts", "list active alerts and sent notifications", "alerts\n");
     page("dashboard", "show the current values of a dashboard", "dashboard [NAME]\n");
@@ -99,21 +67,6 @@ final class Manual {
         SELECT ... ;                            the sql prefix is optional
         SHOW SLAVE STATUS\\G
         """);
-    page(
-        "mysql",
-        "run SQL and control replication threads",
-        """
-        mysql -e 'SHOW SLAVE STATUS\\G'
-        ssh NODE "mysql -e 'START REPLICA'"     START|STOP REPLICA|SLAVE [SQL_THREAD|IO_THREAD]
-        """);
-    page(
-        "tc",
-        "configure traffic control on a node",
-        "ssh NODE sudo tc qdisc add dev eth0 root netem delay 500ms\n");
-    page(
-        "iptables",
-        "configure a node's firewall",
-        "ssh NODE sudo iptables -A INPUT -m statistic --mode random --probability 0.1 -j DROP\n");
     page(
         "chaos",
         "run an operator action or inject a fault",
@@ -176,7 +129,7 @@ final class Manual {
   }
 
   /** A tool's page, which there must be. */
-  static String of(String tool) {
+  public static String of(String tool) {
     Page page = PAGES.get(tool);
     if (page == null) {
       throw new IllegalArgumentException("there is no page on " + tool);

@@ -2,7 +2,7 @@ package dev.skew.rehearse.shell;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 

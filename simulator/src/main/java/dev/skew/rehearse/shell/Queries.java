@@ -15,10 +15,10 @@ import dev.skew.observe.table.Table;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.AlertSummary;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.rehearse.simulation.AlertSummary;
-import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.SiteRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +30,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Questions about telemetry and records: {@code promql}, {@code sql}. */
-final class Queries {
+public final class Queries {
 
   private static final Pattern STATEMENT =
       Pattern.compile(
           "\\s*(?:--[^\\n]*\\n\\s*)*(?:(?:select|with)(?:\\s.*)?|(?:show|describe)\\s.*)",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-
-  private static final Pattern REPLICA_STATUS =
-      Pattern.compile("\\s*show\\s+(?:slave|replica)\\s+status\\b", Pattern.CASE_INSENSITIVE);
 
   /** A value that a page leaves to its reader. */
   private static final Pattern PLACEHOLDER =
@@ -189,7 +186,7 @@ final class Queries {
    * The same, where not all of the answer is wanted. What the replicas say is asked of them, since
    * the record is as old as the last check.
    */
-  Turn ask(String question, UnaryOperator<SqlAnswer> choice) {
+  public Turn ask(String question, UnaryOperator<SqlAnswer> choice) {
     Matcher placeholder = PLACEHOLDER.matcher(question);
     if (placeholder.find()) {
       return Turn.fail(
@@ -198,10 +195,7 @@ final class Queries {
               + " SELECT DISTINCT %s FROM %s;"
                   .formatted(placeholder.group("column"), placeholder.group("table")));
     }
-    List<Table> tables =
-        REPLICA_STATUS.matcher(question).lookingAt()
-            ? List.of(site.checkReplicas())
-            : site.copies();
+    List<Table> tables = site.tablesFor(SqlDatabase.bare(question));
     try (SqlDatabase database =
         new SqlDatabase(tables, site.nowNanos(), LIMITS, Optional.empty())) {
       SqlAnswer answer = choice.apply(database.ask(question, List.of()));

@@ -4,11 +4,12 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.table.Machine;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.runbook.Checklists;
 import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.SiteRecorder;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,46 +35,17 @@ public final class Shell {
   private static final int BAD_SYNTAX = 2;
   private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
 
-  private static final Set<String> TOOLS =
-      Set.of(
-          "etcdctl",
-          "kubectl",
-          "ping",
-          "curl",
-          "ntpq",
-          "chronyc",
-          "date",
-          "ntpdate",
-          "systemctl",
-          "tc",
-          "iptables",
-          "promql",
-          "sql",
-          "mysql",
-          "chaos",
-          "alerts",
-          "dashboard",
-          "runbook",
-          "grep",
-          "head",
-          "tail",
-          "wc",
-          "sort",
-          "uniq",
-          "cut",
-          "awk",
-          "jq",
-          "ssh",
-          "sh",
-          "bash",
-          "exit",
-          "sleep",
-          "echo",
-          "true",
-          "false",
-          "history",
-          "help",
-          "man");
+  private static final Set<String> SHARED_TOOLS =
+      Flags.names(
+          "kubectl curl promql sql chaos alerts dashboard runbook grep head tail wc sort uniq cut"
+              + " awk jq ssh sh bash exit sleep echo true false history help man");
+
+  private static final List<String> TOOLS =
+      Plugins.unique(
+          "shell tool",
+          Stream.concat(ToolSpec.all().stream().map(ToolSpec::name), SHARED_TOOLS.stream().sorted())
+              .toList(),
+          name -> name);
 
   /** What no server has. */
   private static final Set<String> BASTION_ONLY =
@@ -115,36 +88,21 @@ public final class Shell {
     this.hosts = new Hosts(site.premises());
     this.queries = new Queries(site, monitoring);
     this.checklists = checklists;
-    List<String> members =
-        hosts.withRole("etcd").stream()
-            .filter(each -> !site.premises().isSpare(each.id()))
-            .map(each -> "http://" + each.id().name() + ":2379")
-            .toList();
-    if (!members.isEmpty()) {
-      variables.put(Etcdctl.ENDPOINTS, String.join(",", members));
-    }
+
     install(monitoring, alerts);
   }
 
   private void install(Monitoring monitoring, LongFunction<AlertHistory> alerts) {
-    HostCommands machine = new HostCommands(hosts);
-    TimeTools time = new TimeTools(hosts);
-    tools.put("etcdctl", new Etcdctl(hosts, variables));
+    ToolSpec.Session session = new ToolSpec.Session(hosts, queries, variables);
+    ToolSpec.all().forEach(tool -> tools.put(tool.name(), tool.factory().apply(session)));
     tools.put("kubectl", new Kubectl(hosts, this::program));
-    tools.put("ping", new Ping(hosts)::run);
+
     tools.put("curl", new Curl(hosts, monitoring)::run);
-    tools.put("ntpq", time::ntpq);
-    tools.put("chronyc", time::chronyc);
-    tools.put("date", machine::date);
-    tools.put("ntpdate", machine::ntpdate);
-    tools.put("systemctl", new Systemctl(hosts, machine));
-    tools.put("tc", machine::silently);
-    tools.put("iptables", machine::silently);
     tools.put("alerts", call -> queries.alerts(call, alerts));
     tools.put("dashboard", queries::dashboard);
     tools.put("promql", queries::promql);
     tools.put("sql", queries::sql);
-    tools.put("mysql", new MysqlClient(hosts, queries));
+
     tools.put("chaos", Acts::chaos);
     tools.put("runbook", new Runbooks(checklists)::run);
     tools.put("grep", Grep::run);
@@ -168,7 +126,9 @@ public final class Shell {
     tools.put("help", call -> Turn.print(Manual.overview()));
     tools.put("man", Manual::man);
     check(
-        tools.keySet().equals(TOOLS), "the shell has other tools than it says: %s", tools.keySet());
+        tools.keySet().equals(Set.copyOf(TOOLS)),
+        "the shell has other tools than it says: %s",
+        tools.keySet());
   }
 
   /** What stands before the cursor. */
@@ -271,11 +231,13 @@ public final class Shell {
       return true;
     }
     String role = hosts.machine(where).role();
-    return switch (tool) {
-      case "etcdctl" -> role.equals("etcd");
-      case "mysql" -> role.equals("mysql");
-      default -> !BASTION_ONLY.contains(tool);
-    };
+    return !BASTION_ONLY.contains(tool)
+        && ToolSpec.all().stream()
+            .noneMatch(
+                each ->
+                    each.name().equals(tool)
+                        && !each.role().isEmpty()
+                        && !each.role().equals(role));
   }
 
   private Turn ssh(Call call) {

@@ -12,11 +12,11 @@ public record ShellAnswer(String out, String err, int exitCode) {
   static final ShellAnswer NOTHING = new ShellAnswer("", "", 0);
 
   /** Success, with these lines. */
-  static ShellAnswer of(String out) {
+  public static ShellAnswer of(String out) {
     return new ShellAnswer(ended(out), "", 0);
   }
 
-  static ShellAnswer failure(int exitCode, String err) {
+  public static ShellAnswer failure(int exitCode, String err) {
     return new ShellAnswer("", ended(err), exitCode);
   }
 
@@ -30,7 +30,7 @@ public record ShellAnswer(String out, String err, int exitCode) {
     return new ShellAnswer(out, hints, exitCode);
   }
 
-  ShellAnswer withExitCode(int code) {
+  public ShellAnswer withExitCode(int code) {
     return new ShellAnswer(out, err, code);
   }
 

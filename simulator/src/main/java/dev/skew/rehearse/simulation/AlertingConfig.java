@@ -39,7 +39,7 @@ public record AlertingConfig(
   }
 
   /** With the rules as a monitoring system evaluates them, which adapts the built-in ones. */
-  AlertingConfig evaluatedBy(Monitoring monitoring) {
+  public AlertingConfig evaluatedBy(RunListener monitoring) {
     return new AlertingConfig(monitoring.ruleGroups(), skipped, routing, ignored);
   }
 

@@ -1,41 +1,63 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.Seed;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.pekko.VirtualActorSystem;
-import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.cluster.ClientProcess;
+import dev.skew.rehearse.cluster.ClusterClocks;
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.cluster.OperatorConsole;
+import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.LieWatch;
+import dev.skew.rehearse.scenario.NodeSettings;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.world.check.StoreView;
 import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.Latency;
 import dev.skew.world.network.VirtualNetwork;
-import dev.skew.world.node.EtcdServer;
-import dev.skew.world.node.MysqlSoftware;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.node.DiskDevice;
+import dev.skew.world.node.DiskProfile;
 import dev.skew.world.node.NodeActor;
 import dev.skew.world.node.NodeHandle;
+import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.StepObserver;
 import dev.skew.world.node.WalDisk;
-import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.ClientActor;
+import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.History;
+import dev.skew.world.workload.HistoryObserver;
+import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that lives in one sandbox, wired together; {@link ClusterBuilder} fills it. */
+/** Everything that lives in one sandbox, wired together. */
 public final class Cluster {
 
   /** A machine, from all sides. */
-  record Host(
+  public record Host(
       NodeId id, ActorRef<NodeActor.Command> actor, NodeHandle handle, ServerSoftware software) {}
 
+  private final Scenario scenario;
+  private final Seed seed;
   private final EventQueue queue;
   private final Trace trace;
   private final VirtualActorSystem actors;
@@ -46,35 +68,41 @@ public final class Cluster {
   private final NodeHandle[] handles;
   private final Map<String, List<ActorRef<ClientActor.Command>>> clients = new LinkedHashMap<>();
   private final List<ClientProcess> clientProcesses = new ArrayList<>();
-  private final Map<Workload.Target, History> histories = new LinkedHashMap<>();
+  private final Map<String, History> histories = new LinkedHashMap<>();
   private final WriteGate writeGate = new WriteGate();
-  private final EtcdObservation consensus;
-  private @Nullable StoreObservation store;
-  private @Nullable ServiceObservation services;
-  private final @Nullable ReplicationObservation replication;
+  private final LieWatch lies = new LieWatch();
+  private final OperatorConsole console;
+  private final List<Deployment> deployments = new ArrayList<>();
   private final Set<NodeId> writtenNodes = new TreeSet<>();
   private Set<NodeId> cordoned = Set.of(); // never iterated
   private final Set<NodeId> outside = new TreeSet<>();
   private final @Nullable StepObserver[] observers; // by node index
 
-  Cluster(
-      VirtualActorSystem actors,
-      EventQueue queue,
-      Trace trace,
-      VirtualNetwork network,
-      ClusterClocks clocks,
-      List<FaultTargets.Member> members) {
+  public Cluster(
+      Scenario scenario, Seed seed, VirtualActorSystem actors, EventQueue queue, Trace trace) {
+    this.scenario = scenario;
+    this.seed = seed;
     this.queue = queue;
     this.trace = trace;
     this.actors = actors;
-    this.network = network;
-    this.clocks = clocks;
-    this.members = List.copyOf(members);
+    this.network = LinkProfiles.network(scenario.machinery().links(), queue, trace, seed);
+    this.clocks = new ClusterClocks(queue, trace, scenario.start());
+    this.members = scenario.topology().members();
     this.handles = new NodeHandle[members.size()];
     this.observers = new @Nullable StepObserver[members.size()];
-    this.consensus = new EtcdObservation(withRole("etcd"), handles);
-    List<NodeId> servers = withRole("mysql");
-    this.replication = servers.isEmpty() ? null : new ReplicationObservation(servers, handles);
+    this.console = new OperatorConsole(queue, network, members.size());
+    for (FaultTargets.Member member : members) {
+      clocks.add(member.id(), scenario.machinery().clocks().of(member.id().name()), seed);
+    }
+  }
+
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /** The root of all random streams. Fork it by purpose and node name. */
+  public Seed seed() {
+    return seed;
   }
 
   public EventQueue queue() {
@@ -93,16 +121,16 @@ public final class Cluster {
     return network;
   }
 
-  ClusterClocks clocks() {
+  public ClusterClocks clocks() {
     return clocks;
   }
 
-  List<FaultTargets.Member> members() {
+  public List<FaultTargets.Member> members() {
     return members;
   }
 
   /** The nodes of a role, in their order. */
-  List<NodeId> withRole(String role) {
+  public List<NodeId> withRole(String role) {
     List<NodeId> ids = new ArrayList<>();
     for (FaultTargets.Member member : members) {
       if (member.role().equals(role)) {
@@ -113,51 +141,101 @@ public final class Cluster {
   }
 
   public EtcdObservation consensus() {
-    return consensus;
+    return find(EtcdObservation.class).orElseThrow();
   }
 
-  /** The quorum store, null where the scenario has none. */
-  @Nullable StoreObservation store() {
-    return store;
+  public void add(Deployment deployment) {
+    deployments.add(deployment);
   }
 
-  void storeIs(StorePlan plan) {
-    store = new StoreObservation(withRole("store"), handles, plan);
+  /** In the order of their systems. */
+  public List<Deployment> deployments() {
+    return Collections.unmodifiableList(deployments);
   }
 
-  /** The primary and its replicas, null where the scenario has none. */
-  @Nullable ReplicationObservation replication() {
-    return replication;
+  /** The deployment of a role, which must have nodes. */
+  public Deployment deployment(String role) {
+    return deployments.stream()
+        .filter(each -> each.system().name().equals(role))
+        .findFirst()
+        .orElseThrow();
   }
 
-  /** The services, null where the scenario has none. */
-  @Nullable ServiceObservation services() {
-    return services;
+  /** The cluster itself, or the deployment, health check or settings of a deployed system. */
+  public <T> Optional<T> find(Class<T> type) {
+    List<Object> parts = new ArrayList<>(List.of(this));
+    for (Deployment each : deployments) {
+      parts.addAll(List.of(each, each.health()));
+      each.system()
+          .section()
+          .ifPresent(own -> parts.add(scenario.machinery().section(own.defaults().getClass())));
+    }
+    return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 
-  void servicesAre(ServiceGraph graph) {
-    services = new ServiceObservation(graph, handles);
+  public boolean allSystems(Predicate<HealthCheck> condition) {
+    return deployments.stream().map(Deployment::health).allMatch(condition);
+  }
+
+  public LieWatch lies() {
+    return lies;
+  }
+
+  public OperatorConsole console() {
+    return console;
+  }
+
+  public void tell(NodeId node, NodeActor.Command command) {
+    host(node).actor().tell(command);
+  }
+
+  /** Delivers a command that is typed on the node itself, so no network fault affects it. */
+  public void deliverLocally(NodeId node, WireMessage message) {
+    tell(node, new NodeActor.Deliver(node, Channel.CLIENT_REQUEST, message));
+  }
+
+  /** Whether packets pass between two nodes in both directions. */
+  public boolean isLinked(NodeId one, NodeId other) {
+    return network.canReach(one, other) && network.canReach(other, one);
+  }
+
+  /** A node's process; null while it is down, and for clients. */
+  public @Nullable NodeProcess process(NodeId node) {
+    NodeHandle handle = handles[node.index()];
+    return handle == null ? null : handle.process();
+  }
+
+  /** A disk with the scenario's settings for a node, which writes to an image. */
+  public <R> WalDisk<R> newDisk(NodeId node, WalDisk.Image<R> image) {
+    NodeSettings.Disk disk = scenario.machinery().nodes().of(node.name()).disk();
+    return newDisk(
+        node, LinkProfiles.latency(disk.append()), LinkProfiles.latency(disk.fsync()), image);
+  }
+
+  /** The same with other latencies. */
+  public <R> WalDisk<R> newDisk(
+      NodeId node, Latency append, Latency fsync, WalDisk.Image<R> image) {
+    long capacity = scenario.machinery().nodes().of(node.name()).disk().capacityBytes();
+    DiskProfile profile =
+        new DiskProfile(append, fsync, capacity == 0 ? Long.MAX_VALUE : capacity, new DiskDevice());
+    return new WalDisk<>(queue, profile, seed.fork("disk", node.name()).random(), image);
   }
 
   /** Machines, in the order of their nodes. */
-  Iterable<Host> hosts() {
+  public Iterable<Host> hosts() {
     return hosts.values();
   }
 
-  public ActorRef<NodeActor.Command> machine(NodeId node) {
-    return host(node).actor();
-  }
-
-  WalDisk<?> disk(NodeId node) {
+  public WalDisk<?> disk(NodeId node) {
     return software(node).disk();
   }
 
-  ServerSoftware software(NodeId node) {
+  public ServerSoftware software(NodeId node) {
     return host(node).software();
   }
 
   /** A machine as it is seen from outside, null for an address without one. */
-  @Nullable NodeHandle handle(NodeId node) {
+  public @Nullable NodeHandle handle(NodeId node) {
     return handles[node.index()];
   }
 
@@ -168,19 +246,19 @@ public final class Cluster {
   }
 
   /** Whether a node's process runs or is being loaded. */
-  boolean isUpOrBooting(NodeId node) {
+  public boolean isUpOrBooting(NodeId node) {
     NodeHandle handle = handles[node.index()];
     return handle == null || !handle.isDown();
   }
 
   /** Whether a supervisor is about to start a node's process again. */
-  boolean isRestarting(NodeId node) {
+  public boolean isRestarting(NodeId node) {
     NodeHandle handle = handles[node.index()];
     return handle != null && handle.isRestarting();
   }
 
   /** The clients of a workload, or all of them for the empty name. */
-  List<ActorRef<ClientActor.Command>> clients(String workload) {
+  public List<ActorRef<ClientActor.Command>> clients(String workload) {
     if (!workload.isEmpty()) {
       return clients.getOrDefault(workload, List.of());
     }
@@ -188,50 +266,50 @@ public final class Cluster {
   }
 
   /** The front through which clients write. */
-  WriteGate writeGate() {
+  public WriteGate writeGate() {
     return writeGate;
   }
 
   /** The names of the workloads that have clients. */
-  Set<String> workloads() {
+  public Set<String> workloads() {
     return Collections.unmodifiableSet(clients.keySet());
   }
 
   /** Takes these nodes and no others out of the balancers. */
-  void cordon(Set<NodeId> nodes) {
+  public void cordon(Set<NodeId> nodes) {
     cordoned = Set.copyOf(nodes);
   }
 
-  boolean isCordoned(NodeId node) {
+  public boolean isCordoned(NodeId node) {
     return cordoned.contains(node);
   }
 
   /** A node stands by: it is in no group, and has no process. */
-  void standsBy(NodeId node) {
+  public void standsBy(NodeId node) {
     outside.add(node);
   }
 
-  boolean isOutside(NodeId node) {
+  public boolean isOutside(NodeId node) {
     return outside.contains(node);
   }
 
   /** A node belongs to its group from now on, and its process is started. */
-  void joined(NodeId node) {
+  public void joined(NodeId node) {
     outside.remove(node);
-    machine(node).tell(new NodeActor.Start());
+    tell(node, new NodeActor.Start());
   }
 
   /** A node belongs to its group no more. */
-  void left(NodeId node) {
+  public void left(NodeId node) {
     outside.add(node);
   }
 
-  Set<NodeId> cordoned() {
+  public Set<NodeId> cordoned() {
     return cordoned;
   }
 
   /** Of some nodes those that a balancer may choose; all of them where none is left. */
-  List<NodeId> balanced(List<NodeId> nodes) {
+  public List<NodeId> balanced(List<NodeId> nodes) {
     if (cordoned.isEmpty() && outside.isEmpty()) {
       return nodes;
     }
@@ -241,28 +319,44 @@ public final class Cluster {
   }
 
   /** What the clients of one kind of store asked and were told. */
-  History history(Workload.Target target) {
+  public History history(String target) {
     return histories.computeIfAbsent(target, t -> new History(0));
   }
 
-  /** Whom to tell after every step of some nodes; at each of them one may look on. */
-  void observe(List<NodeId> nodes, StepObserver observer) {
+  /** Reports every completed operation of every workload. */
+  public void observeCompletions(BiConsumer<Invocation, Completion> observer) {
+    for (WorkloadTarget target : WorkloadTarget.all()) {
+      history(target.name())
+          .observe(
+              new HistoryObserver() {
+                @Override
+                public void onCompleted(Invocation invocation, Completion completion) {
+                  observer.accept(invocation, completion);
+                }
+              });
+    }
+  }
+
+  /** Whom to tell after every step of some nodes. */
+  public void observe(List<NodeId> nodes, StepObserver observer) {
     for (NodeId node : nodes) {
-      observers[node.index()] = observer;
+      StepObserver earlier = observers[node.index()];
+      observers[node.index()] =
+          earlier == null
+              ? observer
+              : id -> {
+                earlier.onStepped(id);
+                observer.onStepped(id);
+              };
     }
   }
 
   /** Whether some live node holds a value under a key. */
-  boolean holds(String key, String value) {
-    for (Host host : hosts.values()) {
-      EtcdServer server = consensus.server(host.id());
-      if (server != null && value.equals(server.valueOf(key))) {
-        return true;
-      }
-      if (store != null && store.values(host.id(), key).contains(value)) {
-        return true;
-      }
-      if (replication != null && replication.values(host.id(), key).contains(value)) {
+  public boolean holds(String key, String value) {
+    for (Deployment each : deployments) {
+      StoreView data = each.checks().map(Deployment.Checks::data).orElse(null);
+      if (data != null
+          && each.members().stream().anyMatch(node -> data.values(node, key).contains(value))) {
         return true;
       }
     }
@@ -270,33 +364,33 @@ public final class Cluster {
   }
 
   /** Nodes of which clients have asked a write so far. */
-  Set<NodeId> writtenNodes() {
+  public Set<NodeId> writtenNodes() {
     return Collections.unmodifiableSet(writtenNodes);
   }
 
-  void writeAsked(NodeId node) {
+  public void writeAsked(NodeId node) {
     writtenNodes.add(node);
   }
 
-  void add(Host host) {
+  public void add(Host host) {
     hosts.put(host.id(), host);
     handles[host.id().index()] = host.handle();
   }
 
-  void addClient(String workload, ActorRef<ClientActor.Command> client) {
+  public void addClient(String workload, ActorRef<ClientActor.Command> client) {
     clients.computeIfAbsent(workload, name -> new ArrayList<>()).add(client);
   }
 
   /** Those that put load on the cluster, in the order in which they were made. */
-  List<ClientProcess> clientProcesses() {
+  public List<ClientProcess> clientProcesses() {
     return Collections.unmodifiableList(clientProcesses);
   }
 
-  void addClientProcess(ClientProcess process) {
+  public void addClientProcess(ClientProcess process) {
     clientProcesses.add(process);
   }
 
-  void stepped(NodeId node) {
+  public void stepped(NodeId node) {
     StepObserver observer = observers[node.index()];
     if (observer != null) {
       observer.onStepped(node);
@@ -304,7 +398,7 @@ public final class Cluster {
   }
 
   /** The machine at an address, null at one of clients. */
-  @Nullable Host hostIfMachine(NodeId node) {
+  public @Nullable Host hostIfMachine(NodeId node) {
     return hosts.get(node);
   }
 
@@ -313,7 +407,7 @@ public final class Cluster {
   }
 
   /** Estimated heap of queued events, the network, nodes, clients and requests in flight. */
-  long estimatedBytes() {
+  public long estimatedBytes() {
     long bytes = queue.size() * 150L + network.estimatedBytes();
     for (Host host : hosts.values()) {
       bytes +=
@@ -327,17 +421,6 @@ public final class Cluster {
     for (History history : histories.values()) {
       bytes += history.inFlightCount() * 700;
     }
-    return bytes + (replication == null ? 0 : replication.estimatedBytes());
-  }
-
-  /** Frees what all MySQL servers have executed, except the latest transactions. */
-  void compactReplication(int keep) {
-    if (replication != null && replication.isCompactionDue()) {
-      replication.compact(
-          replication.members().stream()
-              .map(member -> ((MysqlSoftware) software(member)).node())
-              .toList(),
-          keep);
-    }
+    return bytes + deployments.stream().mapToLong(each -> each.health().estimatedBytes()).sum();
   }
 }

@@ -99,7 +99,7 @@ public record Report(
       this(what, met, detail, scope, false);
     }
 
-    static ExpectationResult notTested(String what, String reason, Scope scope) {
+    public static ExpectationResult notTested(String what, String reason, Scope scope) {
       return new ExpectationResult(what, false, NOT_TESTED + reason, scope, true);
     }
 

@@ -1,13 +1,18 @@
 package dev.skew.rehearse.simulation;
 
-/** The real thing: builds a scenario's cluster and lives through it. */
+import java.util.ServiceLoader;
+
+/** Builds a scenario's cluster and runs it. */
 public final class Simulation implements SimulationRunner {
+
+  /** The engine depends on the types of this package, so it is a service instead of an import. */
+  private static final SimulationRunner ENGINE =
+      ServiceLoader.load(SimulationRunner.class, Simulation.class.getClassLoader())
+          .findFirst()
+          .orElseThrow();
 
   @Override
   public Report run(RunRequest request, RunListener listener) {
-    try (Run run = Run.begin(request, listener)) {
-      run.advanceTo(run.endNanos());
-      return run.report();
-    }
+    return ENGINE.run(request, listener);
   }
 }

@@ -1,11 +1,12 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +47,7 @@ record BenignEntries(
     List<TimelineEntry> timeline = new ArrayList<>(group);
     if (group.stream()
         .flatMap(BenignEntries::commands)
-        .anyMatch(each -> !each.isInstantaneous() && each.duration().isEmpty())) {
+        .anyMatch(each -> !FaultTypes.isInstantaneous(each) && each.duration().isEmpty())) {
       scenario.timeline().stream()
           .filter(each -> !each.benign() && Experiment.classOf(each).isEmpty())
           .forEach(timeline::add); // one of these may end it

@@ -1,10 +1,10 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.Classifier;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +62,7 @@ public record Experiment(
 
   static Optional<FaultClass> classOf(TimelineEntry entry) {
     return entry.script().steps().stream()
-        .flatMap(step -> Classifier.of(step.command().fault()).stream())
+        .flatMap(step -> FaultTypes.classify(step.command().fault()).stream())
         .findFirst();
   }
 

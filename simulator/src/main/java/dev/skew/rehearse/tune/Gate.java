@@ -2,7 +2,7 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
-import dev.skew.rehearse.simulation.ReferenceSeries;
+import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.tune.Requirement.Judged;
 import dev.skew.rehearse.tune.Requirement.Status;
 import dev.skew.rehearse.tune.Tuning.OfRule;

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.drill.FaultClass;
+import dev.skew.world.fault.spi.FaultClass;
 
 /** A fault that alerts should detect. Several faults can share a class, but not a label. */
 public record NamedFault(String label, FaultClass kind) implements Comparable<NamedFault> {
@@ -12,6 +12,8 @@ public record NamedFault(String label, FaultClass kind) implements Comparable<Na
 
   @Override
   public int compareTo(NamedFault other) {
-    return kind == other.kind ? label.compareTo(other.label) : kind.compareTo(other.kind);
+    return kind.equals(other.kind)
+        ? label.compareTo(other.label)
+        : Integer.compare(kind.order(), other.kind.order());
   }
 }

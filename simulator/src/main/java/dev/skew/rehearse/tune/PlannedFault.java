@@ -14,15 +14,16 @@ import java.util.Optional;
 public record PlannedFault(
     String name, String description, String command, boolean isSustained, Optional<String> every) {
 
-  static PlannedFault sustained(String name, String description, String command) {
+  public static PlannedFault sustained(String name, String description, String command) {
     return new PlannedFault(name, description, command, true, Optional.empty());
   }
 
-  static PlannedFault once(String name, String description, String command) {
+  public static PlannedFault once(String name, String description, String command) {
     return new PlannedFault(name, description, command, false, Optional.empty());
   }
 
-  static PlannedFault repeated(String name, String description, String command, String every) {
+  public static PlannedFault repeated(
+      String name, String description, String command, String every) {
     return new PlannedFault(name, description, command, false, Optional.of(every));
   }
 

@@ -7,22 +7,22 @@ import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.simulation.ReferenceSeries;
-import dev.skew.rehearse.simulation.RunCoverage;
+import dev.skew.rehearse.tune.PlannedSystem.Subject;
 import dev.skew.rehearse.tune.UntestedRule.Cause;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Selects the systems whose metrics a set of rules reads, and sizes their runs. */
 final class Planner {
@@ -30,10 +30,14 @@ final class Planner {
   /** A selector that matches this many jobs, such as {@code up}, is about no particular system. */
   private static final int GENERIC_JOBS = 4;
 
+  private static final PlannedSystem CLIENTS = PlannedSystem.about(Subject.CLIENTS);
+  private static final PlannedSystem CLOCKS = PlannedSystem.about(Subject.CLOCKS);
+  private static final PlannedSystem HOSTS = PlannedSystem.about(Subject.HOSTS);
+
   private final Map<String, List<Labels>> seriesByJob;
   private final Map<String, Long> scrapeMillisByJob;
-  private final Set<PlannedSystem> selected = EnumSet.noneOf(PlannedSystem.class);
-  private final Map<PlannedSystem, List<RuleInputs>> evaluated = new EnumMap<>(PlannedSystem.class);
+  private final Set<PlannedSystem> selected = new TreeSet<>();
+  private final Map<PlannedSystem, List<RuleInputs>> evaluated = new TreeMap<>();
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
   private final Map<VectorSelector, Set<PlannedSystem>> systemsBySelector = new HashMap<>();
 
@@ -51,8 +55,8 @@ final class Planner {
   void add(RuleBook book) {
     RuleInputs.Resolver resolver = new RuleInputs.Resolver(book.groups());
     SelectorCoverage everything = coverage(book, seriesByJob.keySet());
-    Map<PlannedSystem, SelectorCoverage> bySystem = new EnumMap<>(PlannedSystem.class);
-    for (PlannedSystem system : PlannedSystem.values()) {
+    Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
+    for (PlannedSystem system : PlannedSystem.all()) {
       bySystem.put(system, coverage(book, system.jobs()));
     }
     List<String> names = book.names();
@@ -92,12 +96,12 @@ final class Planner {
   }
 
   private void select(RuleInputs inputs, List<PlannedSystem> possible) {
-    Set<PlannedSystem> read = EnumSet.noneOf(PlannedSystem.class);
+    Set<PlannedSystem> read = new TreeSet<>();
     inputs
         .selectors()
         .forEach(each -> read.addAll(systemsBySelector.computeIfAbsent(each, this::systemsOf)));
 
-    boolean isAboutClocks = read.equals(Set.of(PlannedSystem.CLOCKS));
+    boolean isAboutClocks = read.equals(Set.of(CLOCKS));
     for (PlannedSystem system : possible) {
       if (read.contains(system)) {
         selected.add(system);
@@ -110,8 +114,8 @@ final class Planner {
 
   private Set<PlannedSystem> systemsOf(VectorSelector selector) {
     List<LabelMatcher> matchers = selector.allMatchers();
-    Set<PlannedSystem> systems = EnumSet.noneOf(PlannedSystem.class);
-    for (PlannedSystem system : PlannedSystem.values()) {
+    Set<PlannedSystem> systems = new TreeSet<>();
+    for (PlannedSystem system : PlannedSystem.all()) {
       if (series(system.job()).stream()
           .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
         systems.add(system);
@@ -123,24 +127,22 @@ final class Planner {
             .filter(series -> matchers.stream().allMatch(each -> each.matches(series)))
             .map(Planner::backend)
             .toList();
-    if (!backends.contains(PlannedSystem.CLIENTS)) {
-      systems.remove(PlannedSystem.CLIENTS);
+    if (!backends.contains(CLIENTS)) {
+      systems.remove(CLIENTS);
       systems.addAll(backends);
     }
     boolean isAboutHosts =
         selector.metric().matches("up|scrape_.*|process_.*|node_boot_time_seconds");
-    systems.remove(isAboutHosts ? PlannedSystem.CLOCKS : PlannedSystem.HOSTS);
-    return isAboutHosts && systems.size() >= GENERIC_JOBS
-        ? EnumSet.of(PlannedSystem.HOSTS)
-        : systems;
+    systems.remove(isAboutHosts ? CLOCKS : HOSTS);
+    return isAboutHosts && systems.size() >= GENERIC_JOBS ? Set.of(HOSTS) : systems;
   }
 
   private static PlannedSystem backend(Labels client) {
     String destination = client.get(client.has("destination") ? "destination" : "server_address");
-    return Stream.of(PlannedSystem.ETCD, PlannedSystem.STORE, PlannedSystem.MYSQL)
-        .filter(system -> system.job().equals(destination))
+    return PlannedSystem.all().stream()
+        .filter(system -> system.subject() == Subject.SERVERS && system.job().equals(destination))
         .findFirst()
-        .orElse(PlannedSystem.CLIENTS);
+        .orElse(CLIENTS);
   }
 
   private SelectorCoverage coverage(RuleBook book, Collection<String> jobs) {

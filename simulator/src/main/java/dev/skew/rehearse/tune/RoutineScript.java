@@ -3,24 +3,26 @@ package dev.skew.rehearse.tune;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Topology.Node;
-import dev.skew.rehearse.scenario.Topology.Role;
-import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.TimelineEntry;
-import dev.skew.world.version.Releases;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.plugin.Plugins;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The simulator commands of one occurrence of a routine event, fitted to a topology. */
-final class RoutineScript {
+public final class RoutineScript {
 
   /** Restarting more servers of a group would only repeat the pattern. */
-  private static final int MAX_RESTARTS = 12;
+  public static final int MAX_RESTARTS = 12;
+
+  /** One step of a rolling restart of a group; times are in seconds. */
+  public record Restart(List<Node> group, Node node, long at, long down, boolean isGraceful) {}
 
   private final Scenario scenario;
   private final RoutineEvent event;
@@ -42,8 +44,9 @@ final class RoutineScript {
     this.occurrence = occurrence;
     switch (event) {
       case ROLLING_RESTART -> redundantGroups().forEach(this::rollingRestart);
-      case DEPLOY -> redundantGroups().forEach(this::deploy);
-      case LEADER_TRANSFER -> redundantGroups().forEach(this::transferLeader);
+      case DEPLOY -> redundantGroups().forEach(group -> system(group).routineDeploy(this, group));
+      case LEADER_TRANSFER ->
+          redundantGroups().forEach(group -> system(group).transferLeader(this, group));
       case PAUSE -> groups().forEach(this::pause);
       case MISSED_SCRAPE -> groups().forEach(group -> missedScrapes.add(anyOf(group)));
       case TRAFFIC_SWING -> swingTraffic();
@@ -71,7 +74,7 @@ final class RoutineScript {
   private List<List<Node>> groups() {
     Map<String, List<Node>> groups = new LinkedHashMap<>();
     for (Node node : scenario.topology().nodes()) {
-      if (!node.spare() && node.role() != Role.CLIENT) {
+      if (!node.spare() && !node.roleName().equals(Topology.CLIENT)) {
         groups
             .computeIfAbsent(node.id().name().replaceFirst("-\\d+$", ""), name -> new ArrayList<>())
             .add(node);
@@ -83,7 +86,7 @@ final class RoutineScript {
   /** In any other group, a restart is an outage. */
   private List<List<Node>> redundantGroups() {
     return groups().stream()
-        .filter(group -> group.size() > (role(group) == Role.ETCD ? 2 : 1))
+        .filter(group -> group.size() >= system(group).redundantSize())
         .toList();
   }
 
@@ -92,68 +95,21 @@ final class RoutineScript {
     boolean isGraceful = occurrence % 2 == 0;
     long at = 0;
     for (int i = Math.min(group.size(), MAX_RESTARTS) - 1; i >= 0; i--) {
-      long down = size(15, 90);
-      Node node = group.get(i);
-      if (node.role() == Role.MYSQL && i == 0) {
-        // The replicas must have caught up before the primary can be switched over.
-        at = add(at + 30, 15, "chaos replication promote --node " + group.get(1).id());
-      }
-      // A leader hands over to the member that has been up longest, so each member leads in turn.
       at =
-          node.role() == Role.ETCD && isGraceful
-              ? add(at, down, "chaos raft step-down --down " + down + "s")
-              : restart(at, down, node, !isGraceful);
+          system(group)
+              .restart(this, new Restart(group, group.get(i), at, size(15, 90), isGraceful));
       at += isGraceful ? between(45, 60) : between(10, 20);
     }
   }
 
-  /** A service instance is drained first. */
-  private long restart(long at, long down, Node node, boolean reboots) {
-    long begin = at;
-    if (node.role() == Role.SERVICE) {
-      add(
-          at,
-          down + 10,
-          "chaos node cordon --duration %ds --nodes %s".formatted(down + 10, node.id()));
-      begin += 5;
-    }
-    // Only a power loss takes the host down, and it would cost these roles their unsynced writes.
-    boolean needsFlush = node.role() == Role.MYSQL || node.role() == Role.STORE;
-    String command = reboots && !needsFlush ? "crash --duration" : "restart --down";
-    return add(begin, down, "chaos node %s %ds --nodes %s".formatted(command, down, node.id()));
-  }
-
-  private void deploy(List<Node> group) {
-    if (role(group) == Role.STORE) {
-      long pace = Math.max(1, size(10, 60) * MAX_RESTARTS / Math.max(MAX_RESTARTS, group.size()));
-      group.stream()
-          .map(Node::version)
-          .max(Comparator.naturalOrder())
-          .flatMap(new Releases(scenario.machinery().store().software().releases())::after)
-          .ifPresent(
-              next ->
-                  add(
-                      0,
-                      group.size() * (pace + 10),
-                      "chaos deploy --version %s --pace %ds".formatted(next, pace)));
-    } else if (role(group) == Role.SERVICE) {
-      long at = 0;
-      for (Node node : group.subList(0, Math.min(group.size(), MAX_RESTARTS))) {
-        at = restart(at, size(5, 20), node, false) + between(10, 30);
-      }
-    }
-  }
-
-  private void transferLeader(List<Node> group) {
-    if (role(group) == Role.ETCD) {
-      add(0, 5, "chaos raft move-leader --to follower");
-    } else if (role(group) == Role.MYSQL) {
-      add(0, 15, "chaos replication promote --node " + anyOf(group.subList(1, group.size())));
-    }
+  /** Restarts the process, or reboots the host, which loses unsynced writes. */
+  public long restart(long at, long down, Node node, boolean reboots) {
+    String command = reboots ? "crash --duration" : "restart --down";
+    return add(at, down, "chaos node %s %ds --nodes %s".formatted(command, down, node.id()));
   }
 
   private void pause(List<Node> group) {
-    String node = role(group) == Role.ETCD && occurrence == 0 ? "leader" : anyOf(group);
+    String node = system(group).pauseTarget(this, group);
     add(0, 3, "chaos node pause --duration %dms --nodes %s".formatted(size(200, 3_000), node));
   }
 
@@ -174,7 +130,7 @@ final class RoutineScript {
   }
 
   /** Adds a command and returns the second at which it ends. */
-  private long add(long at, long lasting, String command) {
+  public long add(long at, long lasting, String command) {
     Duration start = Duration.ofSeconds(at);
     try {
       entries.add(
@@ -191,19 +147,27 @@ final class RoutineScript {
     return at + lasting;
   }
 
-  private long size(long least, long most) {
+  public long size(long least, long most) {
     return between(occurrence < 2 ? most - (most - least) / 6 : least, most);
   }
 
-  private long between(long least, long most) {
+  public long between(long least, long most) {
     return least + random.nextLong(most - least + 1);
   }
 
-  private String anyOf(List<Node> nodes) {
+  public String anyOf(List<Node> nodes) {
     return nodes.get(random.nextInt(nodes.size())).id().name();
   }
 
-  private static Role role(List<Node> group) {
-    return group.get(0).role();
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  public boolean isFirstOccurrence() {
+    return occurrence == 0;
+  }
+
+  private static TuningSupport system(List<Node> group) {
+    return Plugins.named(TuningSupport.class, group.get(0).roleName()).orElseThrow();
   }
 }

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.time.Duration;
 import java.util.List;

@@ -4,17 +4,18 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.drill.DrillWatch;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.HiddenFault;
+import dev.skew.rehearse.measure.VitalSigns;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.RunCoverage;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.rehearse.simulation.VitalSigns;
 import dev.skew.rehearse.tune.Outcome.Presence;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -138,7 +139,8 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
     private void track(long atNanos, FaultEvent event) {
       if (event instanceof FaultEvent.Cleared) {
         clearedNanos.put(event.entry(), atNanos);
-      } else if (event instanceof FaultEvent.Injected && !event.command().isInstantaneous()) {
+      } else if (event instanceof FaultEvent.Injected
+          && !FaultTypes.isInstantaneous(event.command())) {
         clearedNanos.put(event.entry(), Long.MAX_VALUE);
       }
     }
@@ -149,7 +151,7 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
      */
     private Presence presence(HiddenFault fault) {
       long cleared =
-          fault.what() == FaultClass.CLOCK ? 0 : clearedNanos.getOrDefault(fault.entry(), 0L);
+          fault.what().equals(FaultClass.CLOCK) ? 0 : clearedNanos.getOrDefault(fault.entry(), 0L);
       long over = Math.max(fault.resolvedNanos(), cleared);
       return new Presence(
           fault.beganNanos() / SimTime.MILLISECOND,

@@ -1,11 +1,11 @@
 package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.Seed;
-import dev.skew.rehearse.simulation.Run;
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.world.fault.FaultGrammar;
-import dev.skew.world.fault.PlannedEntry;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.Divergence;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.rehearse.simulation.AlertSummary;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;

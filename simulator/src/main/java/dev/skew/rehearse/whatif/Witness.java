@@ -2,12 +2,12 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.TraceListener;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;

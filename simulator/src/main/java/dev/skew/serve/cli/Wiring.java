@@ -1,9 +1,6 @@
 package dev.skew.serve.cli;
 
 import dev.skew.kernel.text.Problem;
-import dev.skew.rehearse.fidelity.FidelityReport;
-import dev.skew.rehearse.fidelity.RecordingFolder;
-import dev.skew.rehearse.fidelity.SimulatedExperiments;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -11,6 +8,9 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.system.etcd.fidelity.FidelityReport;
+import dev.skew.system.etcd.fidelity.RecordingFolder;
+import dev.skew.system.etcd.fidelity.SimulatedExperiments;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

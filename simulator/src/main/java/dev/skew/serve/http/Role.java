@@ -1,8 +1,8 @@
 package dev.skew.serve.http;
 
-import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Who asks. */

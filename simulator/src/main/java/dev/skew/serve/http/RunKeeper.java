@@ -15,7 +15,7 @@ import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
 import dev.skew.serve.team.Team;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

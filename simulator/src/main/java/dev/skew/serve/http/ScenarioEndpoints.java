@@ -11,9 +11,9 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScenarioSchema;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
-import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -115,7 +115,7 @@ final class ScenarioEndpoints {
 
   private static Map<String, Long> countByRole(Scenario scenario) {
     return scenario.topology().nodes().stream()
-        .map(node -> node.role().label())
+        .map(node -> node.roleName())
         .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
   }
 

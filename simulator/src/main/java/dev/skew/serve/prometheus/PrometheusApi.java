@@ -7,7 +7,7 @@ import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlRangeException;
 import dev.skew.observe.promql.PromqlTimeoutException;
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.serve.prometheus.ApiException.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.template.AlertTemplate;
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.TargetConfig;
 import dev.skew.observe.telemetry.TargetStatus;
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.skew.serve.report;
 
-import dev.skew.rehearse.simulation.ClientTraffic;
+import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.serve.result.Words;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.skew.serve.report;
 
-import dev.skew.rehearse.drill.Classifier;
 import dev.skew.serve.result.Words;
 import dev.skew.world.fault.FaultCommand;
-import dev.skew.world.fault.FaultGrammar;
 import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.OptionalLong;
@@ -72,11 +72,13 @@ public final class InjectedFault {
 
   /** Whether it stays in effect until it is cleared. */
   boolean isLasting() {
-    return isFault() && !command.isInstantaneous() && !(command.fault() instanceof TimeFault.Jump);
+    return isFault()
+        && !FaultTypes.isInstantaneous(command)
+        && !(command.fault() instanceof TimeFault.Jump);
   }
 
   /** False for an operator action. */
   boolean isFault() {
-    return !Classifier.of(command.fault()).isEmpty();
+    return !FaultTypes.classify(command.fault()).isEmpty();
   }
 }

@@ -1,11 +1,11 @@
 package dev.skew.serve.report;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
-import dev.skew.rehearse.simulation.Sentences;
 import dev.skew.serve.result.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.skew.serve.report;
 
 import com.samskivert.mustache.Mustache;
+import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.review.HtmlPage;
-import dev.skew.rehearse.simulation.ClientTraffic;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.result.Words;

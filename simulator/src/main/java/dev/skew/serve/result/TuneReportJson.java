@@ -2,7 +2,7 @@ package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.lint.Finding;
-import dev.skew.rehearse.simulation.ProfileProposal;
+import dev.skew.rehearse.monitor.ProfileProposal;
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.Requirement;

@@ -1,7 +1,7 @@
 package dev.skew.serve.result;
 
 import dev.skew.observe.promql.Durations;
-import dev.skew.rehearse.simulation.ProfileProposal;
+import dev.skew.rehearse.monitor.ProfileProposal;
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.FaultResponse.Level;
 import dev.skew.rehearse.tune.Figures;

@@ -1,7 +1,7 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;

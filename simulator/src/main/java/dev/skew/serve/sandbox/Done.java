@@ -1,6 +1,6 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package dev.skew.serve.sandbox;
 import dev.skew.observe.log.EventLog;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.observe.log.LogRecord;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

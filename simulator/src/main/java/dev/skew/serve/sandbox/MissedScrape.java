@@ -1,6 +1,6 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.tune.Trial;
 import java.util.List;
 import java.util.Objects;

@@ -16,7 +16,7 @@ public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, bo
 
   public static final Duration DEFAULT_PACE = Duration.ofSeconds(10);
 
-  static final String RATIO_WITHOUT_MIX = "ratio requires --version mixed";
+  public static final String RATIO_WITHOUT_MIX = "ratio requires --version mixed";
 
   /** Which version the nodes are to run. */
   public sealed interface Aim {}
@@ -45,7 +45,7 @@ public record DeployFault(Aim aim, Ratio ratio, double canary, Duration pace, bo
     }
 
     /** The part of the nodes that gets another version. */
-    double freshShare() {
+    public double freshShare() {
       return (double) fresh / (old + fresh);
     }
 

@@ -4,21 +4,12 @@ package dev.skew.world.fault;
  * One thing that goes wrong, without saying where and for how long: that is the {@link
  * FaultCommand}'s part.
  */
-public sealed interface Fault
-    permits NetworkFault,
-        NodeFault,
-        TimeFault,
-        ReplicationFault,
-        ServiceFault,
-        RaftAct,
-        RunbookAct,
-        DeployFault,
-        Mitigation,
-        QuarantineAct,
-        Fault.Workload,
-        Fault.Clear {
+public interface Fault {
 
-  <R> R accept(Handler<R> handler);
+  /** Visits a built-in fault. Other faults go to {@link Handler#onOther}. */
+  default <R> R accept(Handler<R> handler) {
+    return handler.onOther(this);
+  }
 
   /** Whether it is done against a fault, and is none itself. */
   default boolean isRemedy() {
@@ -55,6 +46,10 @@ public sealed interface Fault
     R onWorkload(Workload fault);
 
     R onClear(Clear fault);
+
+    default R onOther(Fault fault) {
+      throw new IllegalArgumentException("no handler method for " + fault);
+    }
   }
 
   /**

@@ -43,11 +43,6 @@ public record FaultCommand(
         || (fault instanceof TimeFault.Ntp ntp && ntp.state() == TimeFault.NtpState.SYNC);
   }
 
-  /** Whether the command acts once and leaves nothing to clear. */
-  public boolean isInstantaneous() {
-    return isDoneAtOnce(fault);
-  }
-
   public Optional<Duration> duration() {
     return Optional.ofNullable(lasting);
   }

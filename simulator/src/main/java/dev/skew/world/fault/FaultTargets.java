@@ -5,24 +5,17 @@ import dev.skew.world.topology.Region;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a fault can be done to: the port through which {@link Nemesis} reaches the world.
+ * What a fault can be done to: the port through which the nemesis reaches the world.
  *
  * <p>The nemesis adds up overlapping faults itself. What it passes to a node's methods is the whole
  * of what is in force on that node, so that every method is a plain setter; only links, whose
  * faults are layers, are mended one by one.
  */
-public interface FaultTargets {
-
-  /** Everything with an address, clients too, in the order of {@link NodeId}. */
-  List<Member> members();
-
-  /** Who leads the consensus group now: of several that claim it, the one of the highest term. */
-  Optional<NodeId> leader();
+public interface FaultTargets extends FaultScope {
 
   /** Whether a node's process runs (a paused one does). */
   boolean isUp(NodeId node);
@@ -77,48 +70,6 @@ public interface FaultTargets {
 
   /** Sets the factor on a workload's rate; the empty name is all of them. */
   void workload(String name, double factor);
-
-  /** The asynchronous replicas; a world may have none. */
-  default ReplicaTargets replication() {
-    return ReplicaTargets.NONE;
-  }
-
-  /** The consensus group as its operators act upon it; a world may have none. */
-  default ConsensusTargets consensus() {
-    return ConsensusTargets.NONE;
-  }
-
-  /** What the acts of a runbook are done to; a world may have nothing of it. */
-  default RunbookTargets runbook() {
-    return RunbookTargets.NONE;
-  }
-
-  /** The quorum store as its operators act upon it; a world may have none. */
-  default StoreTargets stores() {
-    return StoreTargets.NONE;
-  }
-
-  /** The nodes that deploys reach; only asked of nodes of their role. */
-  default DeployTargets deploys() {
-    throw new AssertionError("nothing can be deployed in this world");
-  }
-
-  /** The names of the services that commands can be about. */
-  default ServiceMap serviceMap() {
-    return ServiceMap.EMPTY;
-  }
-
-  /** The other names that commands can be about. */
-  default KnownNames names() {
-    return KnownNames.NONE;
-  }
-
-  /**
-   * Sets what is done to services, all of it.
-   *
-   * @param inForce in the order of injection
-   */
-  default void configureServices(List<ServiceFault> inForce) {}
 
   /**
    * Sets what is done to keep clients served, all of it.

@@ -13,6 +13,11 @@ public sealed interface NodeFault extends Fault {
 
   <R> R acceptNode(Handler<R> handler);
 
+  /** Whether the process stays down while the fault is active. */
+  default boolean holdsDown() {
+    return this instanceof Crash || this instanceof Restart;
+  }
+
   /** What to do with each kind of node fault. */
   interface Handler<R> {
     R onCrash(Crash fault);
@@ -164,11 +169,6 @@ public sealed interface NodeFault extends Fault {
             "--what vote applies to consensus members and the other behaviors to"
                 + " store nodes; use two commands");
       }
-    }
-
-    /** Whether members of the consensus group lie, or else stores. */
-    boolean isOfMembers() {
-      return what.equals(Untruth.OF_MEMBERS);
     }
 
     @Override

@@ -18,14 +18,19 @@ public sealed interface RaftAct extends Fault {
   }
 
   /** Why it cannot be done to somebody who is no member of the group. */
-  Reason refusalOf(Member stranger);
+  Reason rejection(Member stranger);
+
+  /** The text of {@link #rejection}. */
+  default String refusalOf(Member stranger) {
+    return rejection(stranger).text();
+  }
 
   /** {@code etcdctl move-leader}, given the leader's endpoint; it is about the next leader. */
   record MoveLeader() implements RaftAct {
 
     /** What etcd says ({@code ErrBadLeaderTransferee}). */
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return Reason.verbatim("etcdserver: bad leader transferee");
     }
   }
@@ -42,7 +47,7 @@ public sealed interface RaftAct extends Fault {
   record Promote(boolean force) implements RaftAct {
 
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -54,7 +59,7 @@ public sealed interface RaftAct extends Fault {
   record Rejoin() implements RaftAct {
 
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -66,7 +71,7 @@ public sealed interface RaftAct extends Fault {
   record ReplayWal() implements RaftAct {
 
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -88,7 +93,7 @@ public sealed interface RaftAct extends Fault {
     }
 
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return RaftAct.noMember(stranger);
     }
   }
@@ -97,7 +102,7 @@ public sealed interface RaftAct extends Fault {
   record AddMember() implements RaftAct {
 
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return Refusal.CANNOT_JOIN.with(stranger.id(), stranger.role());
     }
   }
@@ -107,7 +112,7 @@ public sealed interface RaftAct extends Fault {
 
     /** What etcd says ({@code ErrMemberNotFound}). */
     @Override
-    public Reason refusalOf(Member stranger) {
+    public Reason rejection(Member stranger) {
       return Reason.verbatim("etcdserver: member not found");
     }
   }

@@ -38,9 +38,9 @@ public sealed interface RunbookAct extends Fault {
   /** Whose clients. */
   enum Front {
     ALL("all", ""),
-    CONSENSUS("consensus", ConsensusTargets.ROLE),
-    STORE("store", RunbookTargets.STORE_ROLE),
-    REPLICAS("replicas", ReplicaTargets.ROLE),
+    CONSENSUS("consensus", "etcd"),
+    STORE("store", "store"),
+    REPLICAS("replicas", "mysql"),
     SERVICES("services", "service");
 
     private final String label;

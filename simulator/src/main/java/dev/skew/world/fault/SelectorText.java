@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** A selector as one word, both ways. */
-final class SelectorText {
+public final class SelectorText {
 
   static final String EXAMPLES =
       "a node selector such as 40%, 2, etcd-0,etcd-1, leader, role:store or"
@@ -21,7 +21,7 @@ final class SelectorText {
 
   private SelectorText() {}
 
-  static NodeSelector read(String text) {
+  public static NodeSelector read(String text) {
     Amount amount = Group.ALL;
     String role = null;
     String region = null;
@@ -77,7 +77,7 @@ final class SelectorText {
         : write(selector.amount()) + filters;
   }
 
-  static String write(Amount amount) {
+  public static String write(Amount amount) {
     if (amount instanceof Share share) {
       return Quantities.share(share.ratio());
     }

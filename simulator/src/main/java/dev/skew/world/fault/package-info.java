@@ -1,12 +1,10 @@
 /**
- * What can go wrong, and who makes it go wrong.
+ * The fault model: commands, node selectors and timelines as plain values, and {@link
+ * dev.skew.world.fault.FaultTargets}, the port through which faults reach machines and links.
  *
- * <p>{@link dev.skew.world.fault.Fault} is the sealed type of everything that can be injected;
- * {@link dev.skew.world.fault.FaultGrammar} is the only place where a command line becomes one and
- * back; {@link dev.skew.world.fault.NodeSelector} says which nodes are meant; {@link
- * dev.skew.world.fault.Nemesis} carries a timeline out through the port {@link
- * dev.skew.world.fault.FaultTargets}. Operators' acts go the same way. Imports kernel and topology
- * only; it knows neither how a fault is done nor what checkers think of it.
+ * <p>The records of the released faults are here because the Java API exposes them. Their syntax
+ * and behavior are declared by the systems, and a new fault keeps its record beside its
+ * declaration.
  */
 @NullMarked
 package dev.skew.world.fault;

@@ -3,6 +3,9 @@ package dev.skew.world.node;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.version.Version;
+import java.util.List;
+import java.util.Optional;
 
 /** A server process on a node, from its start to its crash. What must survive is on its disk. */
 public interface NodeProcess {
@@ -29,5 +32,15 @@ public interface NodeProcess {
   /** Estimated heap of the state that a crash discards, from counts. */
   default long estimatedBytes() {
     return 0;
+  }
+
+  /** The version that it runs, if deploys can change it. */
+  default Optional<Version> deployedVersion() {
+    return Optional.empty();
+  }
+
+  /** What it would report about its peers. */
+  default PeerStatus peerStatus() {
+    return new PeerStatus(null, List.of(), List.of());
   }
 }

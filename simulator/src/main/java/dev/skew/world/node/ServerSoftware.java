@@ -13,6 +13,11 @@ public interface ServerSoftware {
   /** The disk, which faults reach. */
   WalDisk<?> disk();
 
+  /** Whether disk faults affect it. */
+  default boolean isStateful() {
+    return true;
+  }
+
   /** Estimated heap of the state that the installation holds, from counts. */
   default long estimatedBytes() {
     return 0;

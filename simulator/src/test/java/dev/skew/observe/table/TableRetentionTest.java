@@ -7,6 +7,7 @@ import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
+import dev.skew.system.store.ConflictTable;
 import dev.skew.world.clock.WallTime;
 import dev.skew.world.quorum.StoreEvent.ConflictDetected;
 import dev.skew.world.quorum.Versioning;

@@ -12,6 +12,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.maturity.Finding.Source;
 import dev.skew.rehearse.maturity.Maturity.Band;
 import dev.skew.rehearse.maturity.PastRun.Met;
 import dev.skew.rehearse.simulation.Report.Verdict;
+import dev.skew.world.fault.spi.FaultClass;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
+import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scene.Chronicle.Phase;
@@ -13,7 +14,6 @@ import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.simulation.SiteRecorder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -3,14 +3,14 @@ package dev.skew.rehearse.scene;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.SiteRecorder;
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.Run;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.SiteRecorder;
 import dev.skew.world.network.TouchedLink;
 import java.util.ArrayList;
 import java.util.List;

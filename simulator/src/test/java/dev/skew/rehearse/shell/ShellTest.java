@@ -9,7 +9,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.world.node.MemberId;
+import dev.skew.system.etcd.server.MemberId;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Map;

@@ -4,13 +4,13 @@ import static dev.skew.rehearse.simulation.Plays.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.exporter.ClientExporter;
-import dev.skew.observe.exporter.EtcdExporter;
 import dev.skew.observe.exporter.InHouseExporter;
-import dev.skew.observe.exporter.MysqlExporter;
-import dev.skew.observe.exporter.NodeExporter;
-import dev.skew.observe.exporter.ServiceExporter;
-import dev.skew.observe.exporter.StoreExporter;
 import dev.skew.observe.telemetry.Metric;
+import dev.skew.system.etcd.EtcdExporter;
+import dev.skew.system.host.NodeExporter;
+import dev.skew.system.mysql.MysqlExporter;
+import dev.skew.system.service.ServiceExporter;
+import dev.skew.system.store.StoreExporter;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

@@ -10,6 +10,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Mode;
+import dev.skew.rehearse.monitor.Monitoring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

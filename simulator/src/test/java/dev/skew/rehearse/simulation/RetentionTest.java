@@ -3,6 +3,8 @@ package dev.skew.rehearse.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.measure.VitalSigns;
+import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;

@@ -10,6 +10,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import java.io.IOException;

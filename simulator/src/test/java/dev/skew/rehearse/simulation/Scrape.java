@@ -6,6 +6,8 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.rehearse.monitor.TelemetryTargets;
+import dev.skew.rehearse.run.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

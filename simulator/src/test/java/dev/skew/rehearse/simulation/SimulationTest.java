@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.timeline.LastEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

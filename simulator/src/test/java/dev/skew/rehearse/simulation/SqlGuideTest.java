@@ -6,6 +6,7 @@ import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
+import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;

@@ -13,7 +13,7 @@ import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

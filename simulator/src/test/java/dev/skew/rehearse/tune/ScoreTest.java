@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.tune.Outcome.Heard;
 import dev.skew.rehearse.tune.Outcome.Presence;
+import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

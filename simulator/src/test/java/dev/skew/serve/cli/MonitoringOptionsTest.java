@@ -3,10 +3,10 @@ package dev.skew.serve.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;

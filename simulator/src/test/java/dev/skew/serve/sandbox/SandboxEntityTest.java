@@ -17,7 +17,7 @@ import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.SandboxProtocol.Command;
 import dev.skew.testkit.Poll;
-import dev.skew.world.fault.FaultEvent;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

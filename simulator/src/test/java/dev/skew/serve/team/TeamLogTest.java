@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.skew.rehearse.drill.FaultClass;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.maturity.Answers;
 import dev.skew.rehearse.maturity.Item;
@@ -16,6 +15,7 @@ import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.serve.team.Standing.Point;
+import dev.skew.world.fault.spi.FaultClass;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -3,8 +3,11 @@ package dev.skew.world.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.system.store.DeployTargets;
 import dev.skew.world.fault.DeployFault.Ratio;
 import dev.skew.world.fault.DeployFault.Whole;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import dev.skew.world.version.Release;

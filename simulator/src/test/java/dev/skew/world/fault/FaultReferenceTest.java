@@ -2,6 +2,9 @@ package dev.skew.world.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.fault.spi.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +88,7 @@ class FaultReferenceTest {
   private static String written() {
     StringBuilder page = new StringBuilder(HEAD);
     append(page, "chaos", FaultGrammar.help(""));
-    for (Verb<?> verb : Verbs.ALL) {
+    for (Verb<?> verb : FaultTypes.ALL) {
       String topic = verb.call().substring("chaos ".length());
       append(page, verb.call(), FaultGrammar.help(topic));
     }

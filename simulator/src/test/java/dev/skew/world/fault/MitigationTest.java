@@ -2,6 +2,7 @@ package dev.skew.world.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.skew.kernel.Seed;
 import dev.skew.world.fault.FaultCommand.Require;
 import dev.skew.world.fault.FaultTargets.Member;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.util.ArrayList;

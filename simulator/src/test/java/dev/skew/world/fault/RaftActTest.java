@@ -3,6 +3,8 @@ package dev.skew.world.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.Reason;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.skew.world.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.world.fault.grammar.FaultGrammar;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -3,7 +3,11 @@ package dev.skew.world.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.skew.system.service.ServiceFaults;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.Feasibility;
+import dev.skew.world.fault.spi.Verb;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +88,7 @@ class ServiceFaultTest {
 
   @Test
   void everyCommandHasHelp() {
-    for (Verb<?> verb : ServiceVerbs.ALL) {
+    for (Verb<?> verb : ServiceFaults.ALL) {
       assertThat(FaultGrammar.helpFor(verb.call() + " --help"))
           .hasValueSatisfying(help -> assertThat(help).startsWith("Usage: " + verb.call()));
     }

@@ -2,6 +2,7 @@ package dev.skew.world.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.system.etcd.server.ProposalQueue;
 import dev.skew.world.raft.RaftInput;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package dev.skew.world.fault
 
+import dev.skew.world.fault.grammar.FaultGrammar
 import java.time.Duration
 import org.scalacheck.Gen
 import org.scalatest.propspec.AnyPropSpec

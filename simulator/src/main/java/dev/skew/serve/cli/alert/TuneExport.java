@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;

@@ -1,14 +1,14 @@
 package dev.skew.serve.cli.assess;
 
-import dev.skew.rehearse.fidelity.FidelityReport;
-import dev.skew.rehearse.fidelity.RecordingException;
-import dev.skew.rehearse.fidelity.RecordingFolder;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.StudyProgress;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.system.etcd.fidelity.FidelityReport;
+import dev.skew.system.etcd.fidelity.RecordingException;
+import dev.skew.system.etcd.fidelity.RecordingFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.rehearse.fidelity.FidelityReport;
-import dev.skew.rehearse.fidelity.RecordingFolder;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.system.etcd.fidelity.FidelityReport;
+import dev.skew.system.etcd.fidelity.RecordingFolder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

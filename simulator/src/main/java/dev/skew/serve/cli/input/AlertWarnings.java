@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.rehearse.simulation.AlertAudit;
-import dev.skew.rehearse.simulation.AlertDelivery;
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.RuleErrors;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.Words;

@@ -7,7 +7,7 @@ import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.observe.table.SampleTable;
 import dev.skew.observe.table.Table;
 import dev.skew.observe.telemetry.TimeSeriesStore;
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
 import java.io.Writer;

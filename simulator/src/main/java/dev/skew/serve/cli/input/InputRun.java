@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.ReplayComparison;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.Console;

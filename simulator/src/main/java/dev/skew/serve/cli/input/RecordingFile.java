@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.rehearse.recording.Recording;
+import dev.skew.rehearse.recording.RecordingReader;
+import dev.skew.rehearse.recording.UnreadableRecordingException;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Recording;
-import dev.skew.rehearse.simulation.RecordingReader;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.UnreadableRecordingException;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.query;
 
 import dev.skew.observe.dashboard.Trend;
-import dev.skew.rehearse.simulation.Monitoring;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;

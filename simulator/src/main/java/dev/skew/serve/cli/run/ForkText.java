@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
-import dev.skew.rehearse.simulation.Sentences;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.Act;
 import dev.skew.rehearse.whatif.EventDifference;

@@ -1,11 +1,11 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.recording.Recording;
+import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Monitoring;
-import dev.skew.rehearse.simulation.Recording;
-import dev.skew.rehearse.simulation.ReplayComparison;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Monitoring;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;

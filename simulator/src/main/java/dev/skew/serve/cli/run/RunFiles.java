@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.rehearse.recording.Recording;
+import dev.skew.rehearse.recording.RecordingWriter;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.rehearse.simulation.Recording;
-import dev.skew.rehearse.simulation.RecordingWriter;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;

@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.rehearse.simulation.ClientTraffic;
+import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;

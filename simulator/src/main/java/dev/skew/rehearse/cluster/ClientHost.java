@@ -1,0 +1,127 @@
+package dev.skew.rehearse.cluster;
+
+import dev.skew.kernel.EventTarget;
+import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.Endpoint;
+import dev.skew.world.network.VirtualNetwork;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.ClientActor;
+import dev.skew.world.workload.ClientPort;
+import dev.skew.world.workload.Invocation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An address at which clients run. Several workloads may share it: request ids carry the place of
+ * their client, as ports do.
+ */
+public final class ClientHost implements Endpoint {
+
+  private static final int PLACE_BITS = 10;
+  private static final long PLACE_MASK = (1 << PLACE_BITS) - 1;
+
+  private final NodeId self;
+  private final VirtualNetwork network;
+  private final List<EventTarget> clients = new ArrayList<>();
+  private final List<ClientProtocol> protocols = new ArrayList<>();
+
+  public ClientHost(NodeId self, VirtualNetwork network) {
+    this.self = self;
+    this.network = network;
+  }
+
+  /** The way out to a system for the client that {@link #bind}s next. */
+  public ClientPort port(ClientProtocol protocol) {
+    if (!protocols.contains(protocol)) {
+      protocols.add(protocol);
+    }
+    return new Port(protocol, clients.size());
+  }
+
+  /** A client's own mailbox, once it is bound. */
+  public EventTarget client(int place) {
+    return clients.get(place);
+  }
+
+  /** The place of the client that {@link #bind}s next. */
+  public int nextPlace() {
+    return clients.size();
+  }
+
+  public void bind(EventTarget client) {
+    clients.add(client);
+  }
+
+  @Override
+  public void onMessage(NodeId from, Channel channel, WireMessage message) {
+    for (ClientProtocol protocol : protocols) {
+      if (deliver(protocol.response(message))) {
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void onUnreachable(NodeId peer, Channel channel, WireMessage message) {
+    for (ClientProtocol protocol : protocols) {
+      deliver(protocol.refusal(message));
+    }
+  }
+
+  @Override
+  public void onDisconnect(NodeId peer, Channel channel) {
+    if (protocols.stream()
+        .anyMatch(each -> each.channel() == channel && each.reportsDisconnects())) {
+      clients.forEach(client -> client.onEvent(new ClientActor.Disconnect(peer)));
+    }
+  }
+
+  private boolean deliver(@Nullable ClientResponse response) {
+    if (response == null) {
+      return false;
+    }
+    clients
+        .get((int) (response.id() & PLACE_MASK))
+        .onEvent(new ClientActor.Deliver(response.id() >> PLACE_BITS, response));
+    return true;
+  }
+
+  /** A client's own way out; its place becomes part of its requests' ids. */
+  private final class Port implements ClientPort {
+
+    private final ClientProtocol protocol;
+    private final int place;
+
+    Port(ClientProtocol protocol, int place) {
+      this.protocol = protocol;
+      this.place = place;
+    }
+
+    @Override
+    public void send(NodeId to, ClientRequest request) {
+      throw new AssertionError("a request needs its invocation");
+    }
+
+    @Override
+    public void send(NodeId to, ClientRequest request, Invocation invocation) {
+      network.send(
+          self,
+          to,
+          protocol.channel(),
+          protocol.request(numbered(request.id()), request, invocation));
+    }
+
+    @Override
+    public void cancel(NodeId to, long requestId) {
+      network.send(self, to, protocol.channel(), protocol.cancel(numbered(requestId)));
+    }
+
+    private long numbered(long requestId) {
+      return requestId << PLACE_BITS | place;
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.skew.rehearse.cluster;
+
+import dev.skew.world.kv.CancelRequest;
+import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.workload.Invocation;
+import org.jspecify.annotations.Nullable;
+
+/** How clients talk to a system. The defaults send key-value requests. */
+public interface ClientProtocol {
+
+  ClientProtocol KEY_VALUE = new ClientProtocol() {};
+
+  default Channel channel() {
+    return Channel.CLIENT_REQUEST;
+  }
+
+  /** The message for one attempt, whose response must carry {@code id}. */
+  default WireMessage request(long id, ClientRequest request, Invocation invocation) {
+    return new ClientRequest(id, request.operation(), request.context(), request.valueBytes());
+  }
+
+  default WireMessage cancel(long id) {
+    return new CancelRequest(id);
+  }
+
+  /** The response in a message that arrived; null if it has none. */
+  default @Nullable ClientResponse response(WireMessage message) {
+    return message instanceof ClientResponse response ? response : null;
+  }
+
+  /** The response to a message that found no connection; null if the driver hides that. */
+  default @Nullable ClientResponse refusal(WireMessage undelivered) {
+    return null;
+  }
+
+  /** Whether clients notice a broken connection before their timeout. */
+  default boolean reportsDisconnects() {
+    return false;
+  }
+}

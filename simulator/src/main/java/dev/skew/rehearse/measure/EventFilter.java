@@ -1,0 +1,58 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.TraceFields;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Trace events of one kind whose fields have given values.
+ *
+ * @param where field values by name; fields that are not named may have any
+ */
+record EventFilter(String kind, Map<String, String> where) implements Predicate<TraceEvent> {
+
+  @Override
+  public boolean test(TraceEvent event) {
+    if (!event.kind().equals(kind)) {
+      return false;
+    }
+    if (where.isEmpty()) {
+      return true;
+    }
+    Map<String, Set<String>> fields = new HashMap<>();
+    event.describe(new Collector(fields));
+    return where.entrySet().stream()
+        .allMatch(
+            wanted -> fields.getOrDefault(wanted.getKey(), Set.of()).contains(wanted.getValue()));
+  }
+
+  private record Collector(Map<String, Set<String>> fields) implements TraceFields {
+
+    @Override
+    public TraceFields put(String name, long value) {
+      return put(name, Long.toString(value));
+    }
+
+    @Override
+    public TraceFields put(String name, String value) {
+      fields.computeIfAbsent(name, first -> new HashSet<>()).add(value);
+      return this;
+    }
+
+    @Override
+    public TraceFields put(String name, boolean value) {
+      return put(name, Boolean.toString(value));
+    }
+
+    /** A scenario that quotes the released wording keeps matching after a message is reworded. */
+    @Override
+    public TraceFields putReason(String name, Reason reason) {
+      return put(name, reason.text()).put(name, reason.releasedText());
+    }
+  }
+}

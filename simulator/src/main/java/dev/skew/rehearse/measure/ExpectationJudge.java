@@ -1,0 +1,333 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.telemetry.FloatText;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.monitor.Caveat;
+import dev.skew.rehearse.monitor.TelemetryWatch;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Expectation.Condition;
+import dev.skew.rehearse.scenario.Expectation.Edge;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.world.check.Verdict;
+import dev.skew.world.workload.Invocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Holds one expectation of a scenario against a run, while it runs and at its end. */
+final class ExpectationJudge {
+
+  private final Expectation expectation;
+  private final Meter meter;
+  private final Verdicts verdicts;
+  private final @Nullable String target;
+  private final WorkloadScope clients;
+  private final List<Workload> workloads;
+  private final long startNanos;
+  private final long endNanos;
+  private Meter before = atNanos -> 0;
+
+  private boolean begun;
+  private boolean ended;
+  private double value;
+  private boolean everHeld;
+  private boolean everFailed;
+
+  /** Why the last value could not be compared; empty if it could. */
+  private String undecidedAtEnd = "";
+
+  /** The same for any of the values that were sampled. */
+  private String undecidedSample = "";
+
+  /** The first number that settled what is expected of some time, or of all the time. */
+  private double decisive;
+
+  /**
+   * @param meter takes the number that the expectation is about; any for an invariant
+   * @param scenario that the expectation stands in
+   */
+  ExpectationJudge(Expectation expectation, Meter meter, Verdicts verdicts, Scenario scenario) {
+    this.expectation = expectation;
+    this.meter = meter;
+    this.verdicts = verdicts;
+    this.workloads = scenario.workloads();
+    this.target = scenario.workload(expectation.workload()).map(Workload::targetName).orElse(null);
+    this.clients = WorkloadScope.of(scenario, expectation.workload());
+    long endOfRunNanos = scenario.duration().toNanos();
+    this.startNanos = expectation.span().start().toNanos();
+    this.endNanos =
+        expectation.span().end() == null
+            ? endOfRunNanos
+            : Math.min(endOfRunNanos, expectation.span().end().toNanos());
+  }
+
+  /** Measures the same before the span begins, for a measure that compares the two. */
+  void compareWith(Meter earlier) {
+    before = earlier;
+  }
+
+  Expectation expectation() {
+    return expectation;
+  }
+
+  long startNanos() {
+    return startNanos;
+  }
+
+  long endNanos() {
+    return endNanos;
+  }
+
+  /**
+   * What is to be told of things that happen at an instant: the meter, or none outside the span.
+   */
+  Meter meterAt(long atNanos) {
+    return begun && !ended && atNanos <= endNanos ? meter : before;
+  }
+
+  /** Of its meter; one that measures before the span too measures the same there. */
+  List<Class<? extends TraceEvent>> subjects() {
+    return meter.subjects();
+  }
+
+  /** Of its meter, too. */
+  boolean followsInvocations() {
+    return meter.followsInvocations();
+  }
+
+  /** Of its meter, too. */
+  boolean followsCompletions() {
+    return meter.followsCompletions();
+  }
+
+  /** Of its meter, too. */
+  boolean followsSteps() {
+    return meter.followsSteps();
+  }
+
+  /** Whether an operation is of the workload that the expectation is about. */
+  boolean concerns(Invocation invocation) {
+    return clients.includes(invocation);
+  }
+
+  void begin() {
+    begun = true;
+    meter.begin(startNanos);
+  }
+
+  /** Once a second: what edges of a span need. */
+  void sample(long atNanos) {
+    if (!begun || ended) {
+      return;
+    }
+    Edge edge = expectation.span().edge();
+    if (edge != Edge.END) {
+      double now = measured(atNanos);
+      String doubt = doubtAbout(now, atNanos);
+      if (!doubt.isEmpty()) {
+        undecidedSample = doubt;
+        return;
+      }
+      boolean holds = holds(now);
+      if (edge == Edge.ANY ? holds && !everHeld : !holds && !everFailed) {
+        decisive = now;
+      }
+      everHeld |= holds;
+      everFailed |= !holds;
+    }
+  }
+
+  /** The span is over; its number stands, but for what only the end of the run can tell. */
+  void end(long atNanos) {
+    if (!ended) {
+      ended = true;
+      value = measured(atNanos);
+      undecidedAtEnd = doubtAbout(value, atNanos);
+    }
+  }
+
+  Report.ExpectationResult judge(boolean stopped, long stoppedNanos, TelemetryWatch telemetry) {
+    String what = Sentences.of(expectation);
+    Report.Scope scope =
+        expectation.seeds() == Expectation.Seeds.EVERY
+            ? Report.Scope.EVERY_SEED
+            : Report.Scope.SOME_SEED;
+    if (expectation.probe() instanceof Probe.OfInvariant probe) {
+      boolean isCut = stoppedNanos < endNanos && verdicts.checked(probe.invariant(), target) == 0;
+      return new Report.ExpectationResult(
+          what, isMet(probe), evidence(probe.invariant()), isCut ? Report.Scope.NO_SEED : scope);
+    }
+    if (stopped && stoppedNanos < endNanos) {
+      return new Report.ExpectationResult(
+          what, false, "not evaluated: the run was stopped early", scope);
+    }
+    if (stoppedNanos < startNanos) {
+      return new Report.ExpectationResult(
+          what, false, "not evaluated: its time window had not started", Report.Scope.NO_SEED);
+    }
+    end(stoppedNanos);
+    if (isKnownAtEndOnly()) {
+      value = meter.value(stoppedNanos);
+      undecidedAtEnd = doubtAbout(value, stoppedNanos);
+    }
+    if (!undecided().isEmpty()) {
+      return new Report.ExpectationResult(
+          what, false, undecided(), stoppedNanos < endNanos ? Report.Scope.NO_SEED : scope);
+    }
+    boolean met =
+        switch (expectation.span().edge()) {
+          case END -> holds(value);
+          case ANY -> everHeld;
+          case ALWAYS -> !everFailed;
+        };
+    double shown = shown();
+    boolean open = stoppedNanos < endNanos;
+    String detail =
+        Double.isNaN(shown) ? meter.excuse() : (open ? "so far " : "was ") + show(shown);
+    Report.ExpectationResult result =
+        new Report.ExpectationResult(what, met, detail, open ? Report.Scope.NO_SEED : scope);
+    return meter
+        .error()
+        .filter(error -> Double.isNaN(shown))
+        .map(Caveat::notTested)
+        .or(() -> telemetry.caveat(expectation.probe(), value, startNanos, endNanos, stoppedNanos))
+        .map(caveat -> caveat.applyTo(result))
+        .orElse(result);
+  }
+
+  /** Measures count the violations of all targets, so an invariant that holds states its scope. */
+  private String evidence(Invariant invariant) {
+    long checked = verdicts.checked(invariant, target);
+    if (target == null || checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
+      return verdicts.detail(invariant, target);
+    }
+    String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
+    List<String> elsewhere = new ArrayList<>();
+    long total = 0;
+    for (WorkloadTarget other : WorkloadTarget.all()) {
+      long count = verdicts.violations(invariant, other.name());
+      if (count > 0) {
+        elsewhere.add(Sentences.count(count, "violation") + " in " + place(other));
+        total += count;
+      }
+    }
+    return total == 0
+        ? holds
+        : "%s; %s %s outside this expectation"
+            .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
+  }
+
+  /** A target with its workloads, as {@code etcd (workload config)}. */
+  private String place(WorkloadTarget other) {
+    String system = other.title();
+    List<String> names =
+        workloads.stream()
+            .filter(each -> each.targetName().equals(other.name()))
+            .map(Workload::name)
+            .toList();
+    String noun = names.size() == 1 ? "workload" : "workloads";
+    return names.isEmpty() ? system : system + " (" + noun + " " + String.join(", ", names) + ")";
+  }
+
+  private String undecided() {
+    return switch (expectation.span().edge()) {
+      case END -> undecidedAtEnd;
+      case ANY -> everHeld ? "" : undecidedSample;
+      case ALWAYS -> everFailed ? "" : undecidedSample;
+    };
+  }
+
+  /** Explains why dropped history leaves a comparison open; empty if it does not. */
+  private String doubtAbout(double measured, long atNanos) {
+    double low = measured;
+    double high = measured + meter.uncertainty();
+    double earlier = measure() == Measure.COMMIT_WAIT_GROWTH ? before.value(atNanos) : 0;
+    if (earlier > 0) {
+      low = measured * (earlier / (earlier + before.uncertainty()));
+      high = measured + meter.uncertainty() / earlier;
+    }
+    double threshold = condition().value();
+    boolean isOpen = holds(low) != holds(high) || (low < threshold && threshold < high);
+    return isOpen
+        ? "undecided: between %s and %s; raise the limits under retention for an exact value"
+            .formatted(show(low), show(high))
+        : "";
+  }
+
+  /** What was never looked at does not hold. */
+  private boolean isMet(Probe.OfInvariant probe) {
+    Verdict verdict = verdicts.on(probe.invariant(), target);
+    return switch (probe.verdict()) {
+      case HOLDS -> verdict == Verdict.PASSED && verdicts.checked(probe.invariant(), target) > 0;
+      case VIOLATED -> verdict == Verdict.FAILED;
+      case OPEN -> true;
+    };
+  }
+
+  private double shown() {
+    return switch (expectation.span().edge()) {
+      case END -> value;
+      case ANY -> everHeld ? decisive : value;
+      case ALWAYS -> everFailed ? decisive : value;
+    };
+  }
+
+  private double measured(long atNanos) {
+    double now = meter.value(atNanos);
+    if (measure() == Measure.COMMIT_WAIT_GROWTH) {
+      double earlier = before.value(atNanos);
+      return earlier == 0 ? (now == 0 ? 1 : Double.POSITIVE_INFINITY) : now / earlier;
+    }
+    return now;
+  }
+
+  private boolean isKnownAtEndOnly() {
+    MeasureType measure = measure();
+    return measure == Measure.ACKNOWLEDGED_WRITES_LOST
+        || measure == Measure.DATA_LOSS
+        || measure == Measure.GHOST_WRITES
+        || measure == Measure.CONFLICTS_RESOLVED;
+  }
+
+  private @Nullable MeasureType measure() {
+    return expectation.probe() instanceof Probe.OfMeasure probe ? probe.type() : null;
+  }
+
+  /** Nothing compares with what is no number. */
+  private boolean holds(double number) {
+    return !Double.isNaN(number) && condition().holds(number);
+  }
+
+  private Condition condition() {
+    return expectation.probe() instanceof Probe.Compared probe
+        ? probe.condition()
+        : new Condition(Expectation.Comparator.EQUAL, 0);
+  }
+
+  private String show(double number) {
+    MeasureType measure = measure();
+    if (expectation.probe() instanceof Probe.OfMetric) {
+      return FloatText.plain(number);
+    }
+    return measure == null
+        ? String.format(Locale.ROOT, "%.0f", number)
+        : Sentences.amount(measure, number);
+  }
+
+  /** Estimated heap of its meters. */
+  long estimatedBytes() {
+    return meter.estimatedBytes() + before.estimatedBytes();
+  }
+}

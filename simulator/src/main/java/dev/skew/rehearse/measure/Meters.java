@@ -1,0 +1,204 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.monitor.TelemetryWatch;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.kv.Outcome;
+import dev.skew.world.network.LinkCounters;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Invocation;
+import java.util.List;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the meter for each measure, or finds the system that does. */
+final class Meters {
+
+  private static final Meter NOTHING = atNanos -> 0;
+
+  private final Cluster cluster;
+  private final RecoveryWatch recovery;
+  private final Verdicts verdicts;
+  private final TelemetryWatch telemetry;
+  private final int exactSamples;
+
+  Meters(
+      Cluster cluster,
+      RecoveryWatch recovery,
+      Verdicts verdicts,
+      TelemetryWatch telemetry,
+      int exactSamples) {
+    this.exactSamples = exactSamples;
+    this.cluster = cluster;
+    this.recovery = recovery;
+    this.verdicts = verdicts;
+    this.telemetry = telemetry;
+  }
+
+  /** A measure of a system that the scenario does not have is 0. */
+  Meter of(MeasureType type, WorkloadScope scope) {
+    MeterContext context = new MeterContext(verdicts, exactSamples, scope);
+    Meter meter = type instanceof Measure measure ? shared(measure) : null;
+    for (Deployment system : cluster.deployments()) {
+      meter = meter == null ? system.meter(type, context) : meter;
+    }
+    return meter == null ? NOTHING : meter;
+  }
+
+  private @Nullable Meter shared(Measure measure) {
+    return switch (measure) {
+      case ACKNOWLEDGED_WRITES_LOST -> lostWrites();
+      case DATA_LOSS -> lowerBound(verdicts::dataLoss, verdicts::dataLossBeyondRetention);
+      case PHANTOM_WRITES -> violations("phantom-writes");
+      case DUPLICATE_WRITES -> violations("duplicate-writes");
+      case GHOST_WRITES -> new GhostMeter(cluster);
+      case CAUSALITY_VIOLATIONS, CAUSALITY_PARADOX -> violations("causality");
+      case STALE_READS -> violations("read-your-writes");
+      case BACKWARD_READS -> violations("monotonic-reads");
+      case RECOVERY_TIME -> judged(recovery::recoverySeconds);
+      case CONVERGENCE_TIME -> judged(recovery::convergenceSeconds);
+      case STORM_TIME -> judged(recovery.storm()::seconds);
+      case WRITE_AVAILABILITY -> availability(OperationMeters::isWrite);
+      case READ_AVAILABILITY -> availability(asked -> !OperationMeters.isWrite(asked));
+      case OPERATIONS -> OperationMeters.asked();
+      case OPERATIONS_FAILED -> ended(Outcome.FAILED);
+      case OPERATIONS_UNKNOWN -> ended(Outcome.UNKNOWN);
+      case FAILED_TIME -> degradation(DegradationMeter::failedSeconds);
+      case DEGRADED_TIME -> degradation(DegradationMeter::degradedSeconds);
+      case LONGEST_OUTAGE -> degradation(meter -> meter.longestUnpagedSeconds(List.of()));
+      case LONGEST_UNPAGED_OUTAGE -> longestUnpagedOutage();
+      case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap();
+      case WRITE_P50 -> latency(true, 0.5);
+      case WRITE_P99 -> latency(true, 0.99);
+      case READ_P50 -> latency(false, 0.5);
+      case READ_P99 -> latency(false, 0.99);
+      case RETRANSMISSIONS -> since(this::retransmissions);
+      case WRITES_FROZEN ->
+          OperationMeters.ended((asked, end) -> end.error().equals(WriteGate.FROZEN));
+      case CLOCK_SKEW -> this::skew;
+      case NODES_UP -> atNanos -> nodesUp();
+      case BYZANTINE_ACCUSATIONS -> since(cluster.lies()::accusations);
+      case FALSE_ACCUSATIONS -> since(cluster.lies()::falseAccusations);
+      case QUARANTINE_TIME -> judged(cluster.lies()::quarantineSeconds);
+      case QUARANTINED_NODES -> judged(cluster.lies()::quarantined);
+      default -> null;
+    };
+  }
+
+  private static Meter ended(Outcome outcome) {
+    return OperationMeters.ended((asked, end) -> end.outcome() == outcome);
+  }
+
+  private static Meter availability(Predicate<Invocation> choice) {
+    return OperationMeters.availability((asked, end) -> choice.test(asked));
+  }
+
+  private Meter longestUnpagedOutage() {
+    LongFunction<List<Alarm>> pages = telemetry.pages();
+    return degradation(
+        meter ->
+            meter.outages().isEmpty()
+                ? 0
+                : meter.longestUnpagedSeconds(pages.apply(cluster.queue().nowNanos())));
+  }
+
+  private Meter degradation(ToDoubleFunction<DegradationMeter> value) {
+    return new DegradationMeter(DegradationMeter.byRole(cluster), value);
+  }
+
+  private Meter latency(boolean ofWrites, double quantile) {
+    return OperationMeters.latency(
+        asked -> OperationMeters.isWrite(asked) == ofWrites, quantile, exactSamples);
+  }
+
+  private Meter lostWrites() {
+    return lowerBound(
+        () -> verdicts.measure("acknowledged-writes", "lost"),
+        () -> verdicts.beyondRetention("acknowledged-writes"));
+  }
+
+  private Meter violations(String checker) {
+    return lowerBound(() -> verdicts.violations(checker), () -> verdicts.beyondRetention(checker));
+  }
+
+  private static Meter lowerBound(DoubleSupplier value, DoubleSupplier uncertainty) {
+    return new Meter() {
+      @Override
+      public double value(long atNanos) {
+        return value.getAsDouble();
+      }
+
+      @Override
+      public double uncertainty() {
+        return uncertainty.getAsDouble();
+      }
+    };
+  }
+
+  private static Meter judged(DoubleSupplier value) {
+    return atNanos -> value.getAsDouble();
+  }
+
+  /** What a total has grown by since the span began. */
+  private static Meter since(DoubleSupplier total) {
+    return new Meter() {
+      private double before;
+
+      @Override
+      public void begin(long atNanos) {
+        before = total.getAsDouble();
+      }
+
+      @Override
+      public double value(long atNanos) {
+        return total.getAsDouble() - before;
+      }
+    };
+  }
+
+  private double retransmissions() {
+    long sum = 0;
+    List<NodeId> nodes = cluster.members().stream().map(member -> member.id()).toList();
+    for (NodeId from : nodes) {
+      for (NodeId to : nodes) {
+        LinkCounters counters = cluster.network().countersIfUsed(from, to);
+        if (counters != null && !from.equals(to)) {
+          sum += counters.retransmittedPackets();
+        }
+      }
+    }
+    return sum;
+  }
+
+  private double nodesUp() {
+    int up = 0;
+    for (Cluster.Host host : cluster.hosts()) {
+      up += host.handle().isUp() ? 1 : 0;
+    }
+    return up;
+  }
+
+  /** Largest difference between two nodes' clocks, in seconds. */
+  private double skew(long atNanos) {
+    long least = Long.MAX_VALUE;
+    long most = Long.MIN_VALUE;
+    for (Cluster.Host host : cluster.hosts()) {
+      long offset = cluster.clocks().of(host.id()).offsetNanos(atNanos);
+      least = Math.min(least, offset);
+      most = Math.max(most, offset);
+    }
+    return most < least ? 0 : (most - least) * 1e-9;
+  }
+}

@@ -1,0 +1,141 @@
+package dev.skew.rehearse.meter;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.world.check.CheckReport;
+import dev.skew.world.check.CheckSuite;
+import dev.skew.world.check.Verdict;
+import dev.skew.world.check.Violation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What the checkers of a run say, by the names that scenarios use. */
+public final class Verdicts {
+
+  private final Map<String, CheckSuite> suites = new LinkedHashMap<>();
+
+  private boolean isStaleRead;
+
+  public void onViolation(Invariant invariant) {
+    isStaleRead |= invariant == Invariant.READ_YOUR_WRITES;
+  }
+
+  /**
+   * Whether the operation that is completing violated read-your-writes. Checkers see it before
+   * meters do.
+   */
+  public boolean isStaleRead() {
+    return isStaleRead;
+  }
+
+  /** All meters have seen the completed operation. */
+  public void endCompletion() {
+    isStaleRead = false;
+  }
+
+  /** The checks of one kind of store and of its clients. */
+  public void add(String target, CheckSuite suite) {
+    suites.put(target, suite);
+  }
+
+  /** How many violations the checkers of a name found. */
+  public double violations(String checker) {
+    long sum = 0;
+    for (CheckReport report : reports(checker)) {
+      sum += report.violationCount();
+    }
+    return sum;
+  }
+
+  /** How often an invariant was violated on one target. */
+  public long violations(Invariant invariant, String target) {
+    return reports(invariant.label(), target).stream().mapToLong(CheckReport::violationCount).sum();
+  }
+
+  /** A measure of the checkers of a name, added up; 0 where none takes it. */
+  public double measure(String checker, String name) {
+    double sum = 0;
+    for (CheckReport report : reports(checker)) {
+      sum += report.measures().getOrDefault(name, 0.0);
+    }
+    return sum;
+  }
+
+  /** How many operations the checkers of a name could not check because history was dropped. */
+  public double beyondRetention(String checker) {
+    return measure(checker, CheckSuite.BEYOND_RETENTION);
+  }
+
+  /** By how much the true data loss may exceed {@link #dataLoss}. */
+  public double dataLossBeyondRetention() {
+    return beyondRetention("acknowledged-writes")
+        / Math.max(1, measure("acknowledged-writes", "acknowledged"));
+  }
+
+  /** Acknowledged writes lost, of all acknowledged writes. */
+  public double dataLoss() {
+    double all = measure("acknowledged-writes", "acknowledged");
+    return all == 0 ? 0 : measure("acknowledged-writes", "lost") / all;
+  }
+
+  /**
+   * The worst verdict on an invariant.
+   *
+   * @param target which store and clients it is about, or null for all
+   */
+  public Verdict on(Invariant invariant, @Nullable String target) {
+    Verdict worst = Verdict.PASSED;
+    for (CheckReport report : reports(invariant.label(), target)) {
+      if (report.verdict() == Verdict.FAILED) {
+        return Verdict.FAILED;
+      }
+      if (report.verdict() == Verdict.UNDECIDED) {
+        worst = Verdict.UNDECIDED;
+      }
+    }
+    return worst;
+  }
+
+  /** One line on what was found, or on what was looked at. */
+  public String detail(Invariant invariant, @Nullable String target) {
+    for (CheckReport report : reports(invariant.label(), target)) {
+      if (!report.violations().isEmpty()) {
+        Violation first = report.violations().get(0);
+        return Sentences.count(report.violationCount(), "violation")
+            + ", first at "
+            + new SimTime(first.atNanos())
+            + ": "
+            + first.detail();
+      }
+      if (report.verdict() == Verdict.UNDECIDED) {
+        return "undecided: " + report.note();
+      }
+    }
+    long checked = checked(invariant, target);
+    return checked == 0 ? "nothing to check" : "holds (" + checked + " checked)";
+  }
+
+  /** How much was looked at for an invariant. */
+  public long checked(Invariant invariant, @Nullable String target) {
+    return reports(invariant.label(), target).stream().mapToLong(CheckReport::checked).sum();
+  }
+
+  /** Every report, in the order of the systems. */
+  public List<CheckReport> all() {
+    return suites.values().stream().flatMap(suite -> suite.reports().stream()).toList();
+  }
+
+  private List<CheckReport> reports(String checker) {
+    return reports(checker, null);
+  }
+
+  private List<CheckReport> reports(String checker, @Nullable String target) {
+    return suites.entrySet().stream()
+        .filter(entry -> target == null || entry.getKey().equals(target))
+        .flatMap(entry -> entry.getValue().reports().stream())
+        .filter(report -> report.checker().equals(checker))
+        .toList();
+  }
+}

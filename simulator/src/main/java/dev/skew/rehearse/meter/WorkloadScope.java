@@ -1,0 +1,62 @@
+package dev.skew.rehearse.meter;
+
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.History;
+import dev.skew.world.workload.HistoryObserver;
+import dev.skew.world.workload.Invocation;
+import java.util.BitSet;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Attributes operations, and the work and violations that they cause, to one workload or to all.
+ */
+public final class WorkloadScope {
+
+  public static final WorkloadScope ALL = new WorkloadScope(null);
+
+  private final @Nullable Set<NodeId> clients; // never iterated
+
+  private WorkloadScope(@Nullable Set<NodeId> clients) {
+    this.clients = clients;
+  }
+
+  public static WorkloadScope of(Scenario scenario, @Nullable String workload) {
+    if (workload == null) {
+      return ALL;
+    }
+    return new WorkloadScope(
+        scenario.topology().withRole(Topology.CLIENT).stream()
+            .map(node -> clientId(workload, node.id()))
+            .collect(Collectors.toSet()));
+  }
+
+  public boolean includes(Invocation invocation) {
+    return clients == null || clients.contains(invocation.client());
+  }
+
+  /** Starts to track the service requests in scope, by the ID that service events carry. */
+  public LongPredicate trackRequests(History history) {
+    if (clients == null) {
+      return request -> true;
+    }
+    BitSet requests = new BitSet();
+    history.observe(
+        new HistoryObserver() {
+          @Override
+          public void onInvoked(Invocation invocation) {
+            requests.set(Math.toIntExact(invocation.id()), includes(invocation));
+          }
+        });
+    return request -> request >= 0 && requests.get(Math.toIntExact(request));
+  }
+
+  /** Workloads at one address are clients of their own: their sessions and values must not mix. */
+  public static NodeId clientId(String workload, NodeId address) {
+    return new NodeId(address.index(), workload + "-" + address.name());
+  }
+}

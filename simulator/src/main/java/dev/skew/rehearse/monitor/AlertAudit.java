@@ -1,0 +1,280 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.lint.DeliveryCheck;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunDates;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Which rules a run has tested so far, and which of its alerts were delivered. */
+public final class AlertAudit {
+
+  private static final int MAX_REASONS = 3;
+
+  private final Monitoring monitoring;
+  private final AlertingConfig config;
+  private final RuleErrors errors;
+  private final long nowNanos;
+  private final SelectorCoverage coverage;
+
+  private final Map<Rule, String> unevaluated = new HashMap<>(); // never iterated
+  private final List<AlertDelivery> deliveries;
+
+  /** Examines a run whose monitoring system evaluates the rules of the configuration. */
+  public AlertAudit(
+      Monitoring monitoring, AlertingConfig config, RuleErrors errors, long nowNanos) {
+    this.monitoring = monitoring;
+    this.config = config.evaluatedBy(monitoring);
+    this.errors = errors;
+    this.nowNanos = nowNanos;
+    this.coverage = RunCoverage.of(monitoring, monitoring.ruleGroups(), nowNanos);
+    errors.poll();
+    for (RuleStatus status : monitoring.rules()) {
+      if (status.evaluatedAtMillis().isEmpty()) {
+        unevaluated.put(
+            status.rule(),
+            "rule %s was never evaluated; its group's interval is %s"
+                .formatted(
+                    status.rule().name(), Durations.format(status.group().intervalMillis())));
+      }
+    }
+    Routing routing = config.routing().orElse(null);
+    this.deliveries =
+        routing == null
+            ? monitoring.episodes().stream()
+                .filter(each -> each.firedAtMillis().isPresent())
+                .map(AlertDelivery::immediate)
+                .toList()
+            : AlertDelivery.of(
+                monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
+  }
+
+  /** Why the silence of a rule proves nothing; empty if the rule was tested. */
+  public Optional<String> untested(Rule rule) {
+    return missingData(rule).or(() -> failure(rule, 0, nowNanos));
+  }
+
+  /** The same for a query in a time window. */
+  Optional<String> untested(Expr query, long fromNanos, long toNanos) {
+    return explain(coverage.of(query))
+        .or(() -> firstFailure(coverage.dependencies(query).stream(), fromNanos, toNanos));
+  }
+
+  Optional<String> missingData(Rule rule) {
+    return explain(coverage.of(rule));
+  }
+
+  /**
+   * The selectors of a testable rule that match nothing, except unused sources of a recording rule.
+   */
+  List<String> unmatched(Rule rule) {
+    return coverage.of(rule).gaps().stream()
+        .filter(gap -> gap.via().isEmpty() || gap.cause() != Gap.Cause.UNKNOWN_METRIC)
+        .map(Gap::message)
+        .toList();
+  }
+
+  boolean firesWithoutData(Rule rule) {
+    return coverage.of(rule).firesWithoutData();
+  }
+
+  private Optional<String> explain(RuleCoverage result) {
+    return result.isTestable() ? Optional.empty() : Optional.of(result.reason(config.skipped()));
+  }
+
+  /** Why a rule, or one that it reads, produced no result in a time window. */
+  Optional<String> failure(Rule rule, long fromNanos, long toNanos) {
+    return firstFailure(
+        Stream.concat(Stream.of(rule), coverage.dependencies(rule.expression()).stream()),
+        fromNanos,
+        toNanos);
+  }
+
+  private Optional<String> firstFailure(Stream<Rule> rules, long fromNanos, long toNanos) {
+    return rules
+        .map(rule -> errors.of(rule, fromNanos, toNanos).orElse(unevaluated.getOrDefault(rule, "")))
+        .filter(reason -> !reason.isEmpty())
+        .findFirst();
+  }
+
+  /** Whether an alert fired only because series are missing. */
+  public boolean isSpurious(AlertEpisode episode) {
+    return rulesOf(episode).anyMatch(this::firesWithoutData);
+  }
+
+  private Stream<Rule.Alerting> rulesOf(AlertEpisode episode) {
+    return config.alerts().stream()
+        .filter(rule -> rule.name().equals(episode.alertName()))
+        .filter(
+            rule ->
+                rule.labels().entrySet().stream()
+                    .filter(label -> label.getValue().isConstant())
+                    .allMatch(
+                        label ->
+                            label.getValue().text().equals(episode.labels().get(label.getKey()))));
+  }
+
+  /** Whether an alert of this name is pending now, and now is no later than the given time. */
+  boolean isStillPending(String alert, long untilNanos) {
+    return nowNanos <= untilNanos
+        && monitoring.episodes().stream()
+            .anyMatch(each -> each.alertName().equals(alert) && each.state() == AlertState.PENDING);
+  }
+
+  /** Every alert that fired. */
+  public List<AlertDelivery> deliveries() {
+    return deliveries;
+  }
+
+  /** The paging alerts that say something about the system, delivered or not. */
+  public List<AlertDelivery> pages() {
+    List<AlertDelivery> candidates =
+        config
+            .routing()
+            .map(
+                routing ->
+                    AlertDelivery.ofPages(
+                        monitoring.alerts(routing, nowNanos),
+                        routing,
+                        monitoring.millisAt(nowNanos)))
+            .orElseGet(
+                () ->
+                    deliveries.stream().filter(each -> Alarm.isRaisedBy(each.episode())).toList());
+    return candidates.stream()
+        .filter(
+            each -> !isSpurious(each.episode()) && rulesOf(each.episode()).anyMatch(this::isSignal))
+        .toList();
+  }
+
+  /** The rules that may page. A heartbeat such as {@code vector(1)} is not one. */
+  public List<Rule.Alerting> pagingRules() {
+    return config.alerts().stream().filter(this::mayPage).toList();
+  }
+
+  private boolean mayPage(Rule.Alerting rule) {
+    return isSignal(rule)
+        && (Alarm.mayBeRaisedBy(rule)
+            || config
+                .routing()
+                .filter(routing -> new DeliveryCheck(routing, coverage).reachesPager(rule))
+                .isPresent());
+  }
+
+  private boolean isSignal(Rule.Alerting rule) {
+    return !config.ignored().contains(rule.name()) && readsSeries(rule.expression());
+  }
+
+  private static boolean readsSeries(Expr expression) {
+    return expression instanceof Expr.VectorSelector
+        || expression.children().stream().anyMatch(AlertAudit::readsSeries);
+  }
+
+  /** The delivered pages, each from its notification to its resolution. */
+  public List<Alarm> alarms() {
+    RunDates dates = monitoring.dates();
+    return pages().stream()
+        .filter(each -> each.notifiedMillis().isPresent())
+        .map(
+            each ->
+                new Alarm(
+                    each.episode().alertName(),
+                    dates.nanosAt(each.notifiedMillis().getAsLong()),
+                    each.episode().endedAtMillis().stream()
+                        .map(dates::nanosAt)
+                        .findFirst()
+                        .orElse(Long.MAX_VALUE)))
+        .toList();
+  }
+
+  /** Why no rule that may page was tested; empty if one was. */
+  public Optional<String> pagingUntested() {
+    if (!pages().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> reasons = new ArrayList<>();
+    for (Rule.Alerting rule : pagingRules()) {
+      Optional<String> reason = untested(rule);
+      if (reason.isEmpty()) {
+        return Optional.empty();
+      }
+      reasons.add(rule.name() + ": " + reason.get());
+    }
+    config.skipped().forEach(rule -> reasons.add(rule.toString()));
+    if (reasons.isEmpty() && config.ignored().isEmpty()) {
+      return Optional.of("no alert has a paging severity");
+    }
+    return summarize(reasons).map(all -> "no paging alert can be exercised: " + all);
+  }
+
+  /** Why routing delivers none of the tested rules that may page; empty if it may deliver one. */
+  public Optional<String> pagingUnreachable() {
+    if (config.routing().isEmpty() || !alarms().isEmpty()) {
+      return Optional.empty();
+    }
+    DeliveryCheck check = new DeliveryCheck(config.routing().get(), coverage);
+    List<String> reasons = new ArrayList<>();
+    for (Rule.Alerting rule : pagingRules()) {
+      if (coverage.of(rule).isTestable()) {
+        Optional<String> reason =
+            check
+                .during(rule, monitoring.millisAt(0), monitoring.millisAt(nowNanos))
+                .or(() -> check.notPaging(rule));
+        if (reason.isEmpty()) {
+          return Optional.empty();
+        }
+        reasons.add(rule.name() + ": " + reason.get());
+      }
+    }
+    return summarize(reasons).map(all -> "no paging alert reaches anyone: " + all);
+  }
+
+  /** Pages that were blocked, and delivered pages that would be muted at another time. */
+  public List<String> routingWarnings() {
+    Set<String> warnings = new LinkedHashSet<>();
+    for (AlertDelivery page : pages()) {
+      if (page.isBlocked()) {
+        boolean isLost = deliveries.contains(page);
+        warnings.add(
+            isLost
+                ? page.message()
+                : page.episode().alertName() + " did not page: " + page.problem());
+      } else {
+        timeLimits(page).forEach(limit -> warnings.add(page.episode().alertName() + ": " + limit));
+      }
+    }
+    return List.copyOf(warnings);
+  }
+
+  List<String> timeLimits(AlertDelivery delivery) {
+    return config
+        .routing()
+        .map(routing -> routing.mutedAtOtherTimes(delivery.episode().labels()))
+        .orElse(List.of());
+  }
+
+  static Optional<String> summarize(List<String> reasons) {
+    List<String> distinct = reasons.stream().distinct().toList();
+    int hidden = distinct.size() - MAX_REASONS;
+    return distinct.stream()
+        .limit(MAX_REASONS)
+        .reduce((first, second) -> first + "; " + second)
+        .map(shown -> hidden > 0 ? shown + "; and " + hidden + " more" : shown);
+  }
+}

@@ -1,0 +1,345 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.kernel.Seed;
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Phases;
+import dev.skew.observe.alert.RuleEngine;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.alert.WrittenSeries;
+import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.exposition.MetricsPage;
+import dev.skew.observe.exposition.TextFormat;
+import dev.skew.observe.pager.Pager;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Silence;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.ruletest.ScrapedRun;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.ScrapeAnswer;
+import dev.skew.observe.telemetry.ScrapeSettings;
+import dev.skew.observe.telemetry.Scraper;
+import dev.skew.observe.telemetry.TargetStatus;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.observe.template.TemplateFacts.Server;
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunDates;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The monitoring system of one run: it scrapes every process into a store of series, and evaluates
+ * alert rules over them. What it knows is what a Prometheus beside such a cluster would know.
+ *
+ * <p>When in its interval a target is scraped and a group evaluated is drawn from the run's seed:
+ * how soon an alert fires depends on it.
+ */
+public final class Monitoring implements RunListener {
+
+  private final RunDates dates;
+  private final ScrapeSettings scrapes;
+  private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+  private final Scraper scraper;
+  private final RuleSetup setup;
+  private final List<RuleGroup> groups;
+  private final List<RuleGroup> requestedGroups;
+  private final RuleEngine rules;
+  private final long runSeed;
+  private final List<Consumer<AlertTransition>> subscribers = new ArrayList<>();
+  private final List<AlertTransition> transitions = new ArrayList<>();
+  private final Scenario scenario;
+  private final ScrapeManager manager;
+  private @Nullable Cluster cluster;
+
+  /** Selects scrapes that time out although the target is healthy. */
+  @FunctionalInterface
+  public interface ScrapeFailure {
+    /**
+     * Whether the scrape at this time fails.
+     *
+     * @param target its default labels, whatever the profile
+     * @param intervalNanos its scrape interval
+     */
+    boolean fails(Labels target, long atNanos, long intervalNanos);
+  }
+
+  /** A monitoring system for the run of this request, with these rules. */
+  public Monitoring(RunRequest request, List<RuleGroup> groups) {
+    this.runSeed = request.seed();
+    this.scenario = request.scenario();
+    this.groups = needsAdapting(groups) ? scenario.builtInRules() : List.copyOf(groups);
+    this.requestedGroups = List.copyOf(groups);
+    this.dates = new RunDates(request.scenario().start().toEpochMilli());
+    Seed seed = new Seed(request.seed()).fork("monitoring", "phases");
+    this.scrapes = profile().scrapeSettings().withOffsetSeed(seed.value());
+    this.scraper = new Scraper(store, scrapes, dates.startMillis());
+    this.manager = new ScrapeManager(scraper);
+    PromqlEngine engine = new PromqlEngine(profile().promqlOptions());
+    this.setup = new RuleSetup(engine, store, store::offer, Phases.spread(seed), Server.NAMELESS);
+    this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
+  }
+
+  private boolean needsAdapting(List<RuleGroup> requested) {
+    return !requested.isEmpty()
+        && !profile().equals(MonitoringProfile.DEFAULT)
+        && requested.equals(scenario.model().rules());
+  }
+
+  /** The scenario that it monitors. */
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /**
+   * Series as they would be stored under the profile, without those that it drops.
+   *
+   * @param exposed gives the series of a target, from its default labels
+   */
+  List<Labels> relabeled(Function<Labels, List<Labels>> exposed) {
+    return manager.targets().stream()
+        .flatMap(target -> scraper.storedAs(target, exposed.apply(target.identity())).stream())
+        .toList();
+  }
+
+  /** The profile of the scenario. */
+  public MonitoringProfile profile() {
+    return scenario.monitoring();
+  }
+
+  /** Adapts the queries of built-in dashboards and runbooks to the profile. */
+  public BuiltInQueries builtInQueries() {
+    return new BuiltInQueries(scenario);
+  }
+
+  /** The built-in dashboards, adapted to the profile. */
+  public Dashboards dashboards() {
+    return new Dashboards(engine(), builtInQueries()::adapt);
+  }
+
+  /** The metrics in a query of which metric relabeling has dropped or renamed every series. */
+  public List<String> droppedMetrics(String query) {
+    return scraper.droppedMetrics().stream()
+        .filter(Set.copyOf(List.of(query.split("[^\\w:]+", -1)))::contains)
+        .toList();
+  }
+
+  /** A warning if the profile drops metrics that a dashboard reads. */
+  public Optional<String> dashboardWarning(String name, long atMillis) {
+    if (scraper.droppedMetrics().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> queries = new ArrayList<>();
+    new Dashboards(
+            engine(),
+            query -> {
+              queries.add(query);
+              return query;
+            })
+        .view(name, store, atMillis);
+    List<String> dropped = droppedMetrics(String.join(" ", queries));
+    return dropped.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "dashboard %s is incomplete: the monitoring profile drops or renames %s"
+                .formatted(name, String.join(", ", dropped)));
+  }
+
+  /** What the process at this host and port exposes now, whatever the profile. */
+  public Optional<String> exporterPage(String address) {
+    return TelemetryTargets.of(Objects.requireNonNull(cluster, "the run has not started"), true)
+        .stream()
+        .filter(target -> target.labels().get("instance").equals(address))
+        .filter(target -> target.request().get().kind() == ScrapeAnswer.Kind.PAGE)
+        .findFirst()
+        .map(target -> MetricsPage.of(target.exporter(), TextFormat.PROMETHEUS));
+  }
+
+  /** Makes scrapes fail. Call it before the run; auto-remediation does not see the failures. */
+  public void failScrapes(ScrapeFailure failure) {
+    manager.inject(failure);
+  }
+
+  static PromqlEngine newEngine() {
+    return new PromqlEngine(PromqlOptions.of(Mode.V3));
+  }
+
+  /** Reports each change of an alert's state. A subscriber may act only through the event queue. */
+  void subscribe(Consumer<AlertTransition> subscriber) {
+    subscribers.add(subscriber);
+  }
+
+  /** Whether a new instance for this request and these rules would observe the same. */
+  boolean isEquivalentTo(RunRequest request, List<RuleGroup> otherGroups) {
+    return runSeed == request.seed()
+        && dates.startMillis() == request.scenario().start().toEpochMilli()
+        && profile().equals(request.scenario().monitoring())
+        && !manager.hasFailures()
+        && (groups.equals(otherGroups) || requestedGroups.equals(otherGroups));
+  }
+
+  /** The instance whose rules an onlooker evaluates, if any. */
+  static Optional<Monitoring> drivenBy(Onlooker onlooker) {
+    return onlooker instanceof Evaluations evaluations
+        ? Optional.of(evaluations.owner())
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster cluster) {
+    this.cluster = cluster;
+    manager.start(
+        TelemetryTargets.candidates(cluster, true, profile()),
+        scenario.model().hasDynamicDiscovery());
+    return List.of(manager, new Evaluations());
+  }
+
+  @Override
+  public List<Alarm> alarms() {
+    return Alarm.of(new AlertHistory(dates, episodes(), List.of()));
+  }
+
+  @Override
+  public List<RuleGroup> ruleGroups() {
+    return groups;
+  }
+
+  /** Everything that was scraped or recorded so far. */
+  public TimeSeriesStore series() {
+    return store;
+  }
+
+  /**
+   * For rules that did not watch the run: they are evaluated when they would have been, over all
+   * that was scraped, and what they write is kept apart.
+   */
+  public RuleSetup hindsight() {
+    WrittenSeries series = new WrittenSeries(store);
+    return new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server());
+  }
+
+  /** Answers queries over {@link #series}, as rules are answered. */
+  public PromqlEngine engine() {
+    return setup.engine();
+  }
+
+  /** Every rule as it stands, in the order of groups. */
+  public List<RuleStatus> rules() {
+    return rules.statuses();
+  }
+
+  /** Every process that is scraped, in the order of the labels. */
+  public List<TargetStatus> targets() {
+    return scraper.targets();
+  }
+
+  /** What they all say at this moment, for a monitoring system outside. */
+  public String page(TextFormat format) {
+    return MetricsPage.ofAll(manager.targets(), format);
+  }
+
+  /** When they are scraped. */
+  public ScrapeSettings scrapeSettings() {
+    return scrapes;
+  }
+
+  /**
+   * The same as a test of rules takes it.
+   *
+   * @param title of the run, for people
+   */
+  public ScrapedRun scrapedRun(String title) {
+    return new ScrapedRun(
+        title,
+        store,
+        dates.startMillis(),
+        store.newestMillis().orElse(dates.startMillis()),
+        scrapes.intervalNanos() / SimTime.MILLISECOND);
+  }
+
+  /**
+   * Every alert so far, and whom that has woken.
+   *
+   * @param atNanos where the run stands
+   */
+  public AlertHistory alerts(Routing routing, long atNanos) {
+    return alerts(routing, List.of(), atNanos);
+  }
+
+  /** The same with the configured routing, or the default of the model. */
+  public AlertHistory alerts(AlertingConfig config, long atNanos) {
+    return alerts(config.routing().orElseGet(scenario.model()::routing), atNanos);
+  }
+
+  /** The same where people do not want to hear of some of them. */
+  public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
+    return new AlertHistory(
+        dates, episodes(), Pager.pages(routing, silences, transitions, millisAt(atNanos)));
+  }
+
+  /** Every alert so far, in the order in which they began. */
+  public List<AlertEpisode> episodes() {
+    return AlertEpisode.of(transitions);
+  }
+
+  /** Dates of the run. */
+  RunDates dates() {
+    return dates;
+  }
+
+  /** The date of an instant of the run, in milliseconds since the epoch. */
+  public long millisAt(long nanos) {
+    return dates.millisAt(nanos);
+  }
+
+  private final class Evaluations implements Onlooker {
+
+    private long transitionBytes;
+
+    Monitoring owner() {
+      return Monitoring.this;
+    }
+
+    @Override
+    public long nextNanos() {
+      long nextMillis = rules.nextEvaluationMillis();
+      return nextMillis == Long.MAX_VALUE ? Long.MAX_VALUE : dates.nanosAt(nextMillis);
+    }
+
+    @Override
+    public void look(long atNanos) {
+      List<AlertTransition> changed = rules.evaluate(millisAt(atNanos));
+      transitions.addAll(changed);
+      changed.forEach(each -> transitionBytes += bytesOf(each));
+      subscribers.forEach(changed::forEach);
+    }
+
+    @Override
+    public long estimatedBytes() {
+      return store.estimatedBytes() + transitionBytes;
+    }
+
+    private static long bytesOf(AlertTransition transition) {
+      return 500 + transition.annotations().values().stream().mapToLong(String::length).sum();
+    }
+  }
+}

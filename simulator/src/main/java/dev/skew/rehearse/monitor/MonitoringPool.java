@@ -1,0 +1,55 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The monitoring systems of one run. Consumers with the same rules share one. */
+public final class MonitoringPool {
+  private final RunRequest request;
+  private final Cluster cluster;
+  private final List<Onlooker> onlookers;
+
+  /** Starts with the listener's onlookers, whose monitoring systems are shared too. */
+  public MonitoringPool(RunRequest request, Cluster cluster, List<Onlooker> ofListener) {
+    this.request = request;
+    this.cluster = cluster;
+    this.onlookers = new ArrayList<>(ofListener);
+  }
+
+  Monitoring withRules(List<RuleGroup> rules) {
+    return find(request, rules);
+  }
+
+  /** The model's rules under the default profile, for consumers that affect the run. */
+  Monitoring withDefaults() {
+    Scenario scenario = request.scenario().withMonitoring(MonitoringProfile.DEFAULT);
+    return find(request.withScenario(scenario), scenario.model().rules());
+  }
+
+  private Monitoring find(RunRequest wanted, List<RuleGroup> rules) {
+    for (Onlooker onlooker : onlookers) {
+      Optional<Monitoring> existing = Monitoring.drivenBy(onlooker);
+      if (existing.isPresent() && existing.get().isEquivalentTo(wanted, rules)) {
+        return existing.get();
+      }
+    }
+    Monitoring created = new Monitoring(wanted, rules);
+    onlookers.addAll(created.onlookers(cluster));
+    return created;
+  }
+
+  void add(Onlooker onlooker) {
+    onlookers.add(onlooker);
+  }
+
+  public List<Onlooker> onlookers() {
+    return List.copyOf(onlookers);
+  }
+}

@@ -1,0 +1,171 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.observe.telemetry.Scraper;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The series of a cluster with every simulated system, including those that appear only during a
+ * failure. They are read from a resource that a test generates, so no simulation is needed.
+ */
+public final class ReferenceSeries {
+
+  private static final Scenario SCENARIO = readScenario();
+
+  /**
+   * Each line has a job, a metric and its labels. A label lists its values, separated by commas.
+   */
+  private static final Map<String, List<Labels>> EXPOSED = read("reference-series.txt");
+
+  private ReferenceSeries() {}
+
+  /** All series as they are stored under a profile. */
+  public static List<Labels> of(MonitoringProfile profile) {
+    return byJob(profile).values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Analyzes rules against the series and scrape intervals of a profile. */
+  public static SelectorCoverage coverage(List<RuleGroup> groups, MonitoringProfile profile) {
+    return coverage(groups, profile, of(profile));
+  }
+
+  static SelectorCoverage coverage(
+      List<RuleGroup> groups, MonitoringProfile profile, List<Labels> series) {
+    return new SelectorCoverage(
+        groups,
+        series,
+        RunCoverage.scrapeMillisByJob(SCENARIO.withMonitoring(profile)),
+        profile.mode(),
+        Long.MAX_VALUE);
+  }
+
+  /** The context in which to lint rules under a profile. */
+  public static LintContext lintContext(List<RuleGroup> groups, MonitoringProfile profile) {
+    return lintContext(groups, profile, profile.longestScrapeInterval().toMillis());
+  }
+
+  /**
+   * The same with another scrape interval. The default profile says nothing about a user's labels.
+   */
+  public static LintContext lintContext(
+      List<RuleGroup> groups, MonitoringProfile profile, long scrapeMillis) {
+    return new LintContext(
+        scrapeMillis, groups, profile.equals(MonitoringProfile.DEFAULT) ? List.of() : of(profile));
+  }
+
+  /** All stored series, by default job name. */
+  public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
+    return byJob(profile, metric -> true);
+  }
+
+  /** Only the series whose metric, before relabeling, is wanted. */
+  static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> isWanted) {
+    Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
+    Map<String, List<Labels>> stored = new TreeMap<>();
+    for (DiscoveredTarget target : DiscoveredTarget.of(SCENARIO.topology())) {
+      List<Labels> series = stored.computeIfAbsent(target.job().label(), job -> new ArrayList<>());
+      target
+          .resolveIfValid(profile)
+          .ifPresent(
+              resolved -> {
+                List<Labels> scraped = new ArrayList<>();
+                for (Labels each : exposed(target.job())) {
+                  if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
+                    series.add(
+                        resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
+                  } else if (isWanted.test(each.metric())) {
+                    scraped.add(
+                        profile.mode() == Mode.V3
+                            ? each
+                            : each.with("le", each.get("le").replaceFirst("\\.0$", "")));
+                  }
+                }
+                series.addAll(
+                    scraper.storedAs(
+                        new ScrapeTarget(
+                            resolved.labels(),
+                            sink -> {},
+                            () -> Scrapability.AT_ONCE,
+                            Optional.of(resolved.config())),
+                        scraped));
+              });
+    }
+    return stored;
+  }
+
+  /** The series of a job, without target labels. */
+  static List<Labels> exposed(ScrapeJob job) {
+    return EXPOSED.getOrDefault(job.label(), List.of());
+  }
+
+  /** The cluster that exports the series. */
+  public static Scenario scenario() {
+    return SCENARIO;
+  }
+
+  private static Scenario readScenario() {
+    try {
+      return ScenarioReader.read("reference-cluster.yaml", text("reference-cluster.yaml"));
+    } catch (ScenarioException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String text(String resource) {
+    try (InputStream in =
+        Objects.requireNonNull(ReferenceSeries.class.getResourceAsStream(resource))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Map<String, List<Labels>> read(String resource) {
+    Map<String, List<Labels>> series = new TreeMap<>();
+    text(resource)
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split(" ", -1))
+        .forEach(
+            words ->
+                series.computeIfAbsent(words[0], job -> new ArrayList<>()).addAll(expand(words)));
+    return series;
+  }
+
+  private static List<Labels> expand(String[] words) {
+    List<Labels> series = List.of(Labels.of(Labels.NAME, words[1]));
+    for (int i = 2; i < words.length; i++) {
+      String[] label = words[i].split("=", 2);
+      series =
+          series.stream()
+              .flatMap(
+                  each ->
+                      Stream.of(label[1].split(",", -1)).map(value -> each.with(label[0], value)))
+              .toList();
+    }
+    return series;
+  }
+}

@@ -1,0 +1,129 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.log.LogRecord;
+import dev.skew.observe.log.SiteClocks;
+import dev.skew.observe.table.Machine;
+import dev.skew.observe.table.SiteTables;
+import dev.skew.observe.table.Table;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.world.workload.History;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps what the operators of a cluster would have on record of a run, for those who ask later. */
+public final class SiteRecorder implements RunListener, Onlooker {
+
+  private final Scenario scenario;
+  private @Nullable SiteTables tables;
+  private @Nullable Cluster cluster;
+  private @Nullable Premises premises;
+  private long nextNanos = SiteTables.SAMPLE_INTERVAL_NANOS;
+
+  /**
+   * @param scenario the one that is run
+   */
+  public SiteRecorder(Scenario scenario) {
+    this.scenario = scenario;
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster observed) {
+    cluster = observed;
+    SiteClocks clocks = new SiteClocks(observed.clocks().wallTime(), observed.clocks()::of);
+    List<Machine> machines = machines(observed);
+    SiteTables recorded = new SiteTables(clocks, machines);
+    tables = recorded;
+    premises = new Premises(observed, clocks, machines, recorded);
+    recorded.listenTo(observed.trace());
+    for (WorkloadTarget target : WorkloadTarget.all()) {
+      History history = observed.history(target.name());
+      history.observe(
+          recorded.clients(
+              target.entryService(scenario).orElse(target.name()),
+              target.has(WorkloadTarget.Feature.OWN_WRITE_LOG)));
+      history.observe(recorded.events());
+    }
+    return List.of(this);
+  }
+
+  private List<Machine> machines(Cluster observed) {
+    List<Machine> machines = new ArrayList<>();
+    for (Topology.Node node : scenario.topology().nodes()) {
+      machines.add(
+          new Machine(
+              node.id(),
+              node.roleName(),
+              node.region(),
+              node.version(),
+              observed.handle(node.id()),
+              observed.clocks().daemonOf(node.id())));
+    }
+    return machines;
+  }
+
+  @Override
+  public long nextNanos() {
+    return nextNanos;
+  }
+
+  @Override
+  public void look(long atNanos) {
+    nextNanos += SiteTables.SAMPLE_INTERVAL_NANOS;
+    recorded().sample(atNanos);
+  }
+
+  /** What is on record so far. */
+  public List<Table> tables() {
+    return recorded().tables();
+  }
+
+  /** What is on record now, for whoever asks while the run goes on. */
+  public List<Table> copies() {
+    return recorded().copies();
+  }
+
+  /** The tables for a statement: a fresh poll for a status statement, otherwise {@link #copies}. */
+  public List<Table> tablesFor(String statement) {
+    return recorded().poll(statement, premises().nowNanos()).orElseGet(this::copies);
+  }
+
+  /** The cluster itself, as far as operators' tools reach. */
+  public Premises premises() {
+    if (premises == null) {
+      throw new IllegalStateException("no run has begun");
+    }
+    return premises;
+  }
+
+  /** Has somebody told of every line that is logged from now on. */
+  public void follow(Consumer<LogRecord> follower) {
+    recorded().events().follow(follower);
+  }
+
+  /** The date and time at which the run stands, in nanoseconds since the Unix epoch. */
+  public long nowNanos() {
+    if (cluster == null) {
+      throw new IllegalStateException("no run has begun");
+    }
+    return cluster.clocks().wallTime().nanosAt(cluster.queue().nowNanos());
+  }
+
+  private SiteTables recorded() {
+    if (tables == null) {
+      throw new IllegalStateException("no run has begun");
+    }
+    return tables;
+  }
+
+  @Override
+  public long estimatedBytes() {
+    return tables().stream().mapToLong(Table::estimatedBytes).sum();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.exporter.ClientExporter;
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.ScrapeAnswer;
+import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.rehearse.cluster.ClientProcess;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What there is to scrape in a cluster, as service discovery would find it.
+ *
+ * <p>Monitoring sits on a network of its own: a partition cuts members off from each other and from
+ * their clients, and all of them still answer. That is how {@code up} stays 1 in a split brain.
+ */
+public final class TelemetryTargets {
+
+  private final Cluster cluster;
+  private final boolean inHouse;
+  private final MonitoringProfile profile;
+  private final List<Candidate> candidates = new ArrayList<>();
+
+  /** A target, and whether service discovery currently lists it. */
+  record Candidate(ScrapeTarget target, BooleanSupplier isListed) {}
+
+  private TelemetryTargets(Cluster cluster, boolean inHouse, MonitoringProfile profile) {
+    this.profile = profile;
+    this.cluster = cluster;
+    this.inHouse = inHouse;
+  }
+
+  /**
+   * The targets of the present members; who stands by has no process to be scraped.
+   *
+   * @param inHouse whether pages hold the names too that runbooks query and no real exporter has
+   */
+  public static List<ScrapeTarget> of(Cluster cluster, boolean inHouse) {
+    return candidates(cluster, inHouse, MonitoringProfile.DEFAULT).stream()
+        .filter(each -> each.isListed().getAsBoolean())
+        .map(Candidate::target)
+        .toList();
+  }
+
+  /** All targets that a profile keeps, including those of spare nodes. */
+  static List<Candidate> candidates(Cluster cluster, boolean inHouse, MonitoringProfile profile) {
+    TelemetryTargets found = new TelemetryTargets(cluster, inHouse, profile);
+    for (FaultTargets.Member member : cluster.members()) {
+      Cluster.Host host = cluster.hostIfMachine(member.id());
+      if (host != null) {
+        found.addMachine(host, member);
+      }
+    }
+    cluster.clientProcesses().forEach(found::addClient);
+    return List.copyOf(found.candidates);
+  }
+
+  private void addMachine(Cluster.Host host, FaultTargets.Member member) {
+    MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
+    List<Exporter> agents =
+        Plugins.of(MachineExporter.class).stream()
+            .map(each -> each.exporter(cluster, host, clock))
+            .toList();
+    add(
+        host,
+        ScrapeJob.NODE,
+        sink -> agents.forEach(each -> each.collect(sink)),
+        Scrapability::ofMachine);
+
+    Deployment system = cluster.deployment(member.role());
+    add(
+        host,
+        ScrapeJob.named(member.role()),
+        join(system.exporter(host, clock), system.inHouseExporter(host, clock)),
+        system.hasSidecarExporter() ? Scrapability::ofSidecar : Scrapability::ofProcess);
+  }
+
+  private void add(
+      Cluster.Host host,
+      ScrapeJob job,
+      Exporter exporter,
+      Function<NodeHandle, ScrapeAnswer> answer) {
+    add(
+        discovered(job, host.id(), 0),
+        exporter,
+        () -> answer.apply(host.handle()),
+        () -> job.equals(ScrapeJob.NODE) || !cluster.isOutside(host.id()));
+  }
+
+  private void add(
+      DiscoveredTarget target,
+      Exporter exporter,
+      Supplier<ScrapeAnswer> request,
+      BooleanSupplier isListed) {
+    target
+        .resolveIfValid(profile)
+        .map(
+            resolved ->
+                new ScrapeTarget(
+                    resolved.labels(), exporter, request, Optional.of(resolved.config())))
+        .ifPresent(kept -> candidates.add(new Candidate(kept, isListed)));
+  }
+
+  private void addClient(ClientProcess client) {
+    String destination = client.destination();
+    Exporter exporter =
+        join(
+            new ClientExporter(client.counters(), destination),
+            InHouseExporter.ofClient(client.counters(), client.workload(), destination));
+    add(
+        discovered(ScrapeJob.CLIENT, client.address(), client.place()),
+        exporter,
+        () -> Scrapability.AT_ONCE,
+        () -> true);
+  }
+
+  /** Two exporters on one page. */
+  private Exporter join(Exporter standard, Exporter own) {
+    return inHouse
+        ? sink -> {
+          standard.collect(sink);
+          own.collect(sink);
+        }
+        : standard;
+  }
+
+  private DiscoveredTarget discovered(ScrapeJob job, NodeId node, int portOffset) {
+    FaultTargets.Member member = cluster.members().get(node.index());
+    return new DiscoveredTarget(
+        job, node.name(), member.role(), member.region().name(), job.port() + portOffset);
+  }
+}

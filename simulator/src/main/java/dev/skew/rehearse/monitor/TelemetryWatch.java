@@ -1,0 +1,242 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlQueryException;
+import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.Expectation.Condition;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Alarm;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.timeline.TimelineWriter;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures what a scenario expects of its monitoring. The verdict is the same with and without a
+ * listener that monitors the run.
+ */
+public final class TelemetryWatch {
+
+  private final RunRequest request;
+  private final RunListener listener;
+  private final TimelineWriter timeline;
+  private final Incidents incidents = new Incidents();
+  private final Map<String, Integer> begun = new HashMap<>();
+  private final Set<String> expected = new HashSet<>(); // never iterated
+  private @Nullable Monitoring monitoring;
+  private @Nullable RuleErrors errors;
+  private @Nullable AlertAudit audit;
+  private long auditNanos;
+  private boolean needsMonitoring;
+
+  /**
+   * @param listener whose rules it takes; the shipped ones where there are none
+   * @param timeline told of the alerts that the scenario expects, or expects not to fire
+   */
+  public TelemetryWatch(RunRequest request, RunListener listener, TimelineWriter timeline) {
+    this.request = request;
+    this.listener = listener;
+    this.timeline = timeline;
+  }
+
+  /** Nobody looks where no meter was asked for. */
+  public void attach(MonitoringPool pool) {
+    if (needsMonitoring || !expected.isEmpty()) {
+      monitoring = pool.withRules(config().rules());
+      monitoring.subscribe(this::onTransition);
+      errors = new RuleErrors(monitoring);
+      pool.add(errors);
+    }
+  }
+
+  private AlertingConfig config() {
+    List<RuleGroup> own = listener.ruleGroups();
+    return listener
+        .alerting()
+        .orElseGet(
+            () -> AlertingConfig.of(own.isEmpty() ? request.scenario().model().rules() : own));
+  }
+
+  private AlertAudit audit(long nowNanos) {
+    if (audit == null || auditNanos != nowNanos) {
+      audit = new AlertAudit(monitoring(), config(), Objects.requireNonNull(errors), nowNanos);
+      auditNanos = nowNanos;
+    }
+    return audit;
+  }
+
+  /** Requests monitoring, and returns the pages delivered up to a given time. */
+  public LongFunction<List<Alarm>> pages() {
+    needsMonitoring = true;
+    return nowNanos -> hasOwnPager() ? listener.alarms() : audit(nowNanos).alarms();
+  }
+
+  private boolean hasOwnPager() {
+    return listener.alerting().isEmpty()
+        && listener.ruleGroups().isEmpty()
+        && !listener.alarms().isEmpty();
+  }
+
+  /** What overrides or qualifies the comparison of an expectation's value. */
+  public Optional<Caveat> caveat(
+      Probe probe, double value, long fromNanos, long toNanos, long nowNanos) {
+    if (monitoring == null) {
+      return Optional.empty();
+    }
+    boolean isWarmingUp =
+        nowNanos < toNanos
+            && (monitoring.targets().stream().anyMatch(target -> target.lastScrape() == null)
+                || monitoring.rules().stream()
+                    .anyMatch(rule -> rule.evaluatedAtMillis().isEmpty()));
+    if (isWarmingUp) {
+      return Optional.empty();
+    }
+    AlertGate gate =
+        new AlertGate(
+            audit(nowNanos),
+            config().evaluatedBy(monitoring()),
+            monitoring().dates(),
+            fromNanos,
+            toNanos);
+    if (probe instanceof Probe.OfAlert alert) {
+      return gate.alert(alert, value);
+    }
+    if (probe instanceof Probe.OfMetric metric) {
+      Expr query = parse(metric.expression());
+      return audit(nowNanos).untested(query, fromNanos, toNanos).map(Caveat::notTested);
+    }
+    return probe instanceof Probe.OfMeasure measure
+            && measure.measure() == Measure.LONGEST_UNPAGED_OUTAGE
+            && !hasOwnPager()
+        ? gate.paging(measure.condition())
+        : Optional.empty();
+  }
+
+  /** Frees the analysis behind the caveats, which a live run would otherwise retain. */
+  public void releaseAudit() {
+    audit = null;
+  }
+
+  /**
+   * A scenario's queries use the default job names, even if a profile from outside renames them.
+   */
+  private Expr parse(String expression) {
+    Scenario scenario = request.scenario();
+    boolean isExternal = scenario.monitoring().source().isPresent();
+    return Monitoring.newEngine()
+        .parse(isExternal ? new BuiltInQueries(scenario).adapt(expression) : expression);
+  }
+
+  private Monitoring monitoring() {
+    return Objects.requireNonNull(monitoring, "not attached");
+  }
+
+  private void onTransition(AlertTransition transition) {
+    String alert = transition.alertName();
+    boolean isBegun = incidents.beginsWith(transition);
+    if (isBegun) {
+      begun.merge(alert, 1, Integer::sum);
+    }
+    boolean isOver = transition.from() == AlertState.FIRING && !incidents.isOn(alert);
+    if (expected.contains(alert) && (isBegun || isOver)) {
+      timeline.onAlert(monitoring().dates().nanosAt(transition.atMillis()), alert, isBegun);
+    }
+  }
+
+  /** Counts the incidents in which an alert began to fire. */
+  public Meter incidents(String alert) {
+    expected.add(alert);
+    return new IncidentMeter(alert);
+  }
+
+  /**
+   * Asks for a metric.
+   *
+   * @param wanted of every series: one that misses it stands for all
+   */
+  public Meter query(String expression, Condition wanted) {
+    needsMonitoring = true;
+    return new QueryMeter(expression, wanted);
+  }
+
+  private final class QueryMeter implements Meter {
+    private final Expr expression;
+    private final Condition wanted;
+    private @Nullable String error;
+
+    QueryMeter(String expression, Condition wanted) {
+      this.expression = parse(expression);
+      this.wanted = wanted;
+    }
+
+    @Override
+    public double value(long atNanos) {
+      try {
+        long atMillis = monitoring().millisAt(atNanos);
+        return shown(monitoring().engine().instant(expression, monitoring().series(), atMillis));
+      } catch (PromqlQueryException e) {
+        error = "the query failed to evaluate: " + e.getMessage();
+        return Double.NaN;
+      }
+    }
+
+    private double shown(PromqlResult result) {
+      if (result instanceof PromqlResult.Scalar scalar) {
+        return scalar.value();
+      }
+      double shown = Double.NaN;
+      for (PromqlResult.Sample sample : ((PromqlResult.Vector) result).samples()) {
+        shown = sample.value();
+        if (Double.isNaN(shown) || !wanted.holds(shown)) {
+          return shown;
+        }
+      }
+      return shown;
+    }
+
+    @Override
+    public Optional<String> error() {
+      return Optional.ofNullable(error);
+    }
+  }
+
+  private final class IncidentMeter implements Meter {
+
+    private final String alert;
+    private int before;
+
+    IncidentMeter(String alert) {
+      this.alert = alert;
+    }
+
+    @Override
+    public void begin(long atNanos) {
+      before = soFar();
+    }
+
+    @Override
+    public double value(long atNanos) {
+      return soFar() - before;
+    }
+
+    private int soFar() {
+      return begun.getOrDefault(alert, 0);
+    }
+  }
+}

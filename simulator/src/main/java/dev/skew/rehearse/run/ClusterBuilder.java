@@ -1,0 +1,111 @@
+package dev.skew.rehearse.run;
+
+import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.Seed;
+import dev.skew.kernel.Trace;
+import dev.skew.kernel.pekko.VirtualActorSystem;
+import dev.skew.rehearse.cluster.ClientHost;
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.scenario.NodeSettings;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.SystemFactory;
+import dev.skew.world.node.MachineSetup;
+import dev.skew.world.node.NodeActor;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.node.ServiceProfile;
+import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Builds a cluster as a scenario describes it; nothing moves until its machines are started. */
+final class ClusterBuilder {
+
+  private final Scenario scenario;
+  private final Cluster cluster;
+
+  private ClusterBuilder(Cluster cluster) {
+    this.scenario = cluster.scenario();
+    this.cluster = cluster;
+  }
+
+  /** Builds everything on a queue at time 0, and nothing but the actors' own start has run. */
+  static Cluster build(
+      Scenario scenario, Seed seed, EventQueue queue, Trace trace, VirtualActorSystem actors) {
+    return new ClusterBuilder(new Cluster(scenario, seed, actors, queue, trace)).build();
+  }
+
+  private Cluster build() {
+    linkUp();
+    for (SystemFactory system : Plugins.of(SystemFactory.class)) {
+      if (system.isDeployedIn(scenario)) {
+        cluster.add(system.deploy(cluster));
+      }
+    }
+    new ClientBuilder(scenario, cluster.seed(), cluster).build();
+    List<Deployment> systems = new ArrayList<>(cluster.deployments());
+    systems.sort(Comparator.comparingInt(Deployment::installOrder));
+    for (Deployment system : systems) {
+      scenario
+          .topology()
+          .withRole(system.system().name())
+          .forEach(node -> install(node, system.install(node)));
+      system.connect();
+    }
+    return cluster;
+  }
+
+  /** Gives every pair whose link is not the standard one a profile of its own. */
+  private void linkUp() {
+    List<Topology.Node> nodes = scenario.topology().nodes();
+    for (Topology.Node node : nodes) {
+      cluster
+          .network()
+          .attach(node.id(), node.region(), new ClientHost(node.id(), cluster.network()));
+    }
+    if (scenario.machinery().links().isUniform()) {
+      return;
+    }
+    for (Topology.Node from : nodes) {
+      for (Topology.Node to : nodes) {
+        var link = scenario.machinery().links().between(from, to);
+        if (!from.equals(to) && !link.equals(scenario.machinery().links().standard())) {
+          cluster.network().setLinkProfile(from.id(), to.id(), LinkProfiles.profile(link));
+        }
+      }
+    }
+  }
+
+  private void install(Topology.Node node, ServerSoftware software) {
+    if (node.spare()) {
+      cluster.standsBy(node.id());
+    }
+    NodeHandle handle = new NodeHandle();
+    NodeSettings.Machine machine = scenario.machinery().nodes().of(node.id().name());
+    MachineSetup setup =
+        new MachineSetup(
+            node.id(),
+            node.region(),
+            cluster.actors(),
+            cluster.queue(),
+            cluster.trace(),
+            cluster.network(),
+            cluster.clocks().of(node.id()),
+            new ServiceProfile(
+                LinkProfiles.latency(machine.service()),
+                machine.queueBound(),
+                LinkProfiles.latency(machine.boot())),
+            software,
+            cluster.seed().fork("machine", node.id().name()).random(),
+            handle,
+            cluster::stepped);
+    ActorRef<NodeActor.Command> actor =
+        cluster.actors().spawn(NodeActor.create(setup), node.id().name());
+    cluster.add(new Cluster.Host(node.id(), actor, handle, software));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A ground-truth number that expectations can refer to by its label. */
+public interface MeasureType extends Labelled {
+
+  Measure.Unit unit();
+
+  /** What it counts, in a few words. */
+  String meaning();
+
+  /** The built-in measures, then those that systems add. */
+  static List<MeasureType> all() {
+    List<MeasureType> all = new ArrayList<>(List.of(Measure.values()));
+    SystemSchema.all().forEach(system -> all.addAll(system.measures()));
+    return Plugins.unique("measure", all, MeasureType::label);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.skew.rehearse.scenario;
+
+import java.util.List;
+
+/**
+ * A system's top-level key in scenario files.
+ *
+ * @param defaults the settings where a file omits them; its class identifies the section
+ * @param doc one sentence for the reference
+ */
+public record Section<T>(String key, Shape<T> shape, T defaults, String doc) {
+
+  static List<Section<?>> all() {
+    return SystemSchema.all().stream()
+        .<Section<?>>flatMap(each -> each.section().stream())
+        .toList();
+  }
+
+  @SuppressWarnings("unchecked") // the defaults have the type of the section
+  Field<Scenario, T> field() {
+    return Field.of(
+        key, shape, scenario -> (T) scenario.machinery().section(defaults.getClass()), doc);
+  }
+}

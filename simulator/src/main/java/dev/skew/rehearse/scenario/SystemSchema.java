@@ -1,0 +1,79 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.plugin.Plugin;
+import dev.skew.world.plugin.Plugins;
+import dev.skew.world.version.Version;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a system with servers adds to scenario files. Its name is the role of its nodes. */
+public interface SystemSchema extends Plugin {
+
+  /** The port on which its metrics are scraped. */
+  int metricsPort();
+
+  /** Its top-level key. */
+  default Optional<Section<?>> section() {
+    return Optional.empty();
+  }
+
+  /** How workloads address it. */
+  default Optional<WorkloadTarget> target() {
+    return Optional.empty();
+  }
+
+  /** The measures that it adds to {@link Measure}. */
+  default List<MeasureType> measures() {
+    return List.of();
+  }
+
+  /** The kinds of trace events that it adds, each with the names of its fields. */
+  default Map<String, List<String>> events() {
+    return Map.of();
+  }
+
+  /** Whether the node selectors {@code leader} and {@code follower} refer to its nodes. */
+  default boolean electsLeader() {
+    return false;
+  }
+
+  default boolean allowsSpares() {
+    return false;
+  }
+
+  /** Whether each of its node groups runs a named service. */
+  default boolean runsServices() {
+    return false;
+  }
+
+  /** The names of those services, the one that users call first; empty if unknown. */
+  default List<String> services(FaultScope scope) {
+    return List.of();
+  }
+
+  /** The keyspaces that a workload can name; empty if unknown. */
+  default List<String> keyspaces(FaultScope scope) {
+    return List.of();
+  }
+
+  /** Why its nodes cannot start with a version. */
+  default Optional<String> checkVersion(Version version, FaultScope scope) {
+    return Optional.empty();
+  }
+
+  /** A regular expression that finds the job names under which it is commonly scraped. */
+  default String jobPattern() {
+    return "^" + name() + "s?$";
+  }
+
+  static List<SystemSchema> all() {
+    return Plugins.of(SystemSchema.class);
+  }
+
+  /** The system of a role other than {@link Topology#CLIENT}. */
+  static SystemSchema of(String role) {
+    return Plugins.named(SystemSchema.class, role).orElseThrow();
+  }
+}

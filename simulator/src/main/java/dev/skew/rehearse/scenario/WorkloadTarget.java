@@ -1,0 +1,57 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.world.kv.Consistency;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A system as workloads see it.
+ *
+ * @param name the value of a workload's {@code target}
+ * @param role of the nodes that receive requests
+ * @param title in sentences, such as {@code the quorum store}
+ * @param reads the supported read types
+ */
+public record WorkloadTarget(
+    String name, String role, String title, List<Consistency> reads, Set<Feature> features) {
+
+  /** What a target may support besides reads and writes. */
+  public enum Feature {
+    LEADER_ROUTE,
+    TRANSACTIONS,
+    DELETE,
+    KEYSPACES,
+    /** Writes go to a primary, and reads can wait for a replica to catch up. */
+    READ_REPLICAS,
+    /** Its writes do not enter {@code write_log} through the clients. */
+    OWN_WRITE_LOG
+  }
+
+  public WorkloadTarget(
+      String name, String role, String title, List<Consistency> reads, Feature... features) {
+    this(name, role, title, reads, Set.of(features));
+  }
+
+  public static List<WorkloadTarget> all() {
+    return SystemSchema.all().stream().flatMap(each -> each.target().stream()).toList();
+  }
+
+  public static WorkloadTarget named(String name) {
+    return all().stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+  }
+
+  public boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  /** The service that receives the requests, if the system runs services. */
+  public Optional<String> entryService(Scenario scenario) {
+    return SystemSchema.of(role).services(Names.of(scenario)).stream().findFirst();
+  }
+
+  /** How client metrics name it. */
+  public String destination(Scenario scenario) {
+    return entryService(scenario).orElse(role);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.skew.rehearse.scene;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.world.network.NetworkEvent.MessageDelivered;
+import dev.skew.world.plugin.Plugin;
+
+/** What a system adds to the cluster view of the web UI. */
+public interface SceneSource extends Plugin {
+
+  /** Reports elections and leadership from its trace events. */
+  default void chronicle(Chronicle chronicle, long atNanos, TraceEvent event) {}
+
+  /** Whether the log line of an event is marked on the time axis. */
+  default boolean isLandmark(TraceEvent event) {
+    return false;
+  }
+
+  /** Reports the replication of writes that a message shows. */
+  default void readWrites(WriteReader reader, MessageDelivered event, long atNanos) {}
+}

@@ -1,0 +1,46 @@
+package dev.skew.rehearse.shell;
+
+import dev.skew.observe.table.Machine;
+import dev.skew.world.plugin.Plugin;
+import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** A system's shell tools, and how the shared ones treat its nodes. */
+public interface ToolProvider extends Plugin {
+
+  default List<ToolSpec> tools() {
+    return List.of();
+  }
+
+  /** The systemd unit of its server. */
+  default String unit() {
+    return name();
+  }
+
+  /** The fault command for {@code kill -TERM 1} in a pod. */
+  default String terminateCommand(Machine pod) {
+    return "chaos node restart --nodes " + pod.id();
+  }
+
+  /** The fault command for {@code kubectl drain}; empty if the disruption budget forbids it. */
+  default Optional<String> evictCommand(NodeId node, boolean isForced) {
+    return Optional.empty();
+  }
+
+  /** The fault command for {@code kubectl rollout undo}. */
+  default Optional<String> rollbackCommand() {
+    return Optional.empty();
+  }
+
+  /** The body of {@code /health} on the metrics port of a running server. */
+  default Optional<String> healthPage(Hosts hosts, NodeId node) {
+    return Optional.empty();
+  }
+
+  /** The system of a server. */
+  static ToolProvider of(Machine server) {
+    return Plugins.named(ToolProvider.class, server.role()).orElseThrow();
+  }
+}

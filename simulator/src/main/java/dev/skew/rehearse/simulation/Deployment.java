@@ -1,0 +1,126 @@
+package dev.skew.rehearse.simulation;
+
+import dev.skew.kernel.RandomSource;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.cluster.ClientProtocol;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.CheckSuite;
+import dev.skew.world.check.StoreView;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Endpoints;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A system in one run. Only the installation and the exporter have no default. */
+public abstract class Deployment {
+
+  protected final Cluster cluster;
+  private final SystemSchema system;
+  private final List<NodeId> members;
+
+  protected Deployment(SystemSchema system, Cluster cluster) {
+    this.system = system;
+    this.cluster = cluster;
+    this.members = List.copyOf(cluster.withRole(system.name()));
+  }
+
+  public final SystemSchema system() {
+    return system;
+  }
+
+  /** The nodes of its role. */
+  public final List<NodeId> members() {
+    return members;
+  }
+
+  /** Machines are created in ascending order of this, which is part of the trace hash. */
+  public int installOrder() {
+    return system.order();
+  }
+
+  /** The software for one of its nodes. */
+  public abstract ServerSoftware install(Topology.Node node);
+
+  /** Called once all its machines exist, before any has started. */
+  public void connect() {}
+
+  /** The metrics of a node's process. It may read only what that process knows. */
+  public abstract Exporter exporter(Cluster.Host host, MachineClock clock);
+
+  /** Metrics that runbooks query and the real exporter does not have. */
+  public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
+    return sink -> {};
+  }
+
+  /** Whether the exporter is a separate process, which answers while the server is down. */
+  public boolean hasSidecarExporter() {
+    return false;
+  }
+
+  public ClientProtocol protocol() {
+    return ClientProtocol.KEY_VALUE;
+  }
+
+  /** The nodes that clients are configured with. */
+  public List<NodeId> entryPoints() {
+    return members;
+  }
+
+  /** How a client's driver or proxy chooses among the configured endpoints. */
+  public Endpoints endpoints(Topology.Node client, Endpoints configured) {
+    return configured;
+  }
+
+  /** The current leader, if the system {@linkplain SystemSchema#electsLeader elects one}. */
+  public Optional<NodeId> leader() {
+    return Optional.empty();
+  }
+
+  /** The invariants to check against the history of its workloads. */
+  public Optional<Checks> checks() {
+    return Optional.empty();
+  }
+
+  /** Lets the checkers follow more than that history. */
+  public void attach(CheckSuite suite) {}
+
+  public HealthCheck health() {
+    return new HealthCheck() {};
+  }
+
+  /** A new meter, or null if the measure is not one of this system. */
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    return null;
+  }
+
+  /** The measures that every report includes. */
+  public List<MeasureType> reportedMeasures() {
+    return List.of();
+  }
+
+  /** Subscribes to the trace events that belong in a report's timeline. */
+  public void narrate(TimelineSink timeline) {}
+
+  /** The active mitigations have changed. */
+  public void onMitigations(List<Mitigation.InForce> active) {}
+
+  /** Sets how one of its nodes lies, in a {@code ByzantineSystem}. */
+  public void lie(NodeId node, FaultTargets.Dishonesty dishonesty, RandomSource random) {}
+
+  /** Frees history once a virtual second. It must not affect the run. */
+  public void compact() {}
+
+  /** Which invariants apply, and the data that the replicas hold. */
+  public record Checks(CheckOptions options, StoreView data) {}
+}

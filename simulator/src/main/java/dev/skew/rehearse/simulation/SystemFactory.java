@@ -1,0 +1,27 @@
+package dev.skew.rehearse.simulation;
+
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSchema;
+import java.util.List;
+
+/** Deploys a system in a run. */
+public interface SystemFactory extends SystemSchema {
+
+  /** Called once per run, before any machine or client exists. */
+  Deployment deploy(Cluster cluster);
+
+  /** Whether a run of the scenario has a deployment. */
+  default boolean isDeployedIn(Scenario scenario) {
+    return !scenario.topology().withRole(name()).isEmpty();
+  }
+
+  /** The series that a node exports only after a failure, without target labels. */
+  default List<Labels> failureSeries(Scenario scenario, String node) {
+    return List.of();
+  }
+
+  default Footprint footprint() {
+    return new Footprint() {};
+  }
+}

@@ -1,0 +1,138 @@
+package dev.skew.rehearse.timeline;
+
+import dev.skew.kernel.Trace;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.simulation.Report.Level;
+import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.world.check.Violation;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.node.ClockStepped;
+import dev.skew.world.node.MachineChanged;
+import dev.skew.world.node.NtpdLogged;
+import dev.skew.world.node.ProcessPanicked;
+import dev.skew.world.node.WritesLost;
+import dev.skew.world.topology.NodeId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Picks from the trace what a person should read, and says it in a line each. */
+public final class TimelineWriter implements TimelineSink {
+
+  /** Of each invariant. */
+  private static final int MOST_VIOLATIONS = 5;
+
+  private final TimelineLines lines = new TimelineLines();
+  private final Map<String, Integer> violations = new LinkedHashMap<>();
+
+  public void listenTo(Trace trace) {
+    trace.listen(
+        this::onTraceEvent,
+        List.of(
+            FaultEvent.class,
+            MachineChanged.class,
+            ProcessPanicked.class,
+            WritesLost.class,
+            ClockStepped.class,
+            NtpdLogged.class));
+  }
+
+  void onTraceEvent(long atNanos, TraceEvent event) {
+    if (event instanceof FaultEvent fault) {
+      onFault(atNanos, fault);
+    } else if (event instanceof MachineChanged changed) {
+      onMachine(atNanos, changed);
+    } else if (event instanceof ProcessPanicked panicked) {
+      add(atNanos, Level.FAULT, panicked.node() + " panicked: " + panicked.complaint());
+    } else if (event instanceof WritesLost lost) {
+      String torn = lost.torn() ? ", starting with a torn write" : "";
+      String records = Sentences.count(lost.records(), "unsynced log record");
+      add(atNanos, Level.FAULT, lost.node() + " lost " + records + torn);
+    } else if (event instanceof ClockStepped stepped) {
+      if (!stepped.program().equals("date")) { // which is told as the command that it was
+        add(atNanos, Level.HEAL, ClockSentences.of(stepped));
+      }
+    } else if (event instanceof NtpdLogged logged) {
+      add(atNanos, Level.NOTE, ClockSentences.of(logged));
+    }
+  }
+
+  /** The first few of each invariant are told one by one, the others are counted. */
+  public void violated(Violation violation) {
+    if (violations.merge(violation.invariant(), 1, Integer::sum) > MOST_VIOLATIONS) {
+      return;
+    }
+    lines.add(
+        new TimelineEntry(
+            violation.atNanos(),
+            Level.VIOLATION,
+            violation.invariant() + " violated: " + violation.detail()));
+  }
+
+  public List<TimelineEntry> entries(long endNanos) {
+    List<TimelineEntry> all = lines.entries(endNanos);
+    violations.forEach(
+        (invariant, count) -> {
+          if (count > MOST_VIOLATIONS) {
+            String more = " violated: " + (count - MOST_VIOLATIONS) + " more not shown";
+            all.add(new TimelineEntry(endNanos, Level.VIOLATION, invariant + more));
+          }
+        });
+    return all;
+  }
+
+  /** An alert begins to fire, or the last of its name is over. */
+  public void onAlert(long atNanos, String alert, boolean isBegun) {
+    add(atNanos, Level.NOTE, "alert " + alert + (isBegun ? " firing" : " resolved"));
+  }
+
+  private void onFault(long atNanos, FaultEvent fault) {
+    if (fault instanceof FaultEvent.Injected injected) {
+      add(atNanos, Level.FAULT, injected.line() + on(injected.nodes()));
+    } else if (fault instanceof FaultEvent.Cleared cleared) {
+      add(atNanos, Level.HEAL, "ended: " + cleared.line() + on(cleared.nodes()));
+    } else if (fault instanceof FaultEvent.Refused refused) {
+      answer(atNanos, "refused: " + refused.line() + ": " + refused.reason());
+    } else if (fault instanceof FaultEvent.Answered answered) {
+      String verdict = answered.done() ? "" : "Error: ";
+      answer(atNanos, answered.line() + ": " + verdict + answered.answer());
+    }
+  }
+
+  /** What somebody was told who had typed a command stays, as the command does. */
+  private void answer(long atNanos, String text) {
+    lines.add(new TimelineEntry(atNanos, Level.NOTE, text));
+  }
+
+  private void onMachine(long atNanos, MachineChanged changed) {
+    switch (changed.status()) {
+      case "down" -> add(atNanos, Level.FAULT, changed.node() + " is down");
+      case "paused" -> add(atNanos, Level.FAULT, changed.node() + " is paused");
+      case "running" -> {
+        if (atNanos > 1_000_000_000L) {
+          add(atNanos, Level.HEAL, changed.node() + " is up");
+        }
+      }
+      default -> {}
+    }
+  }
+
+  @Override
+  public void add(long atNanos, Level level, String text) {
+    TimelineEntry entry = new TimelineEntry(atNanos, level, text);
+    if (level == Level.NOTE) {
+      lines.addNote(entry);
+    } else {
+      lines.add(entry);
+    }
+  }
+
+  private static String on(List<NodeId> nodes) {
+    return nodes.isEmpty()
+        ? ""
+        : "  [" + nodes.stream().map(NodeId::name).collect(Collectors.joining(", ")) + "]";
+  }
+}

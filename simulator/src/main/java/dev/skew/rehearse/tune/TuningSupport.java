@@ -1,0 +1,33 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.world.plugin.Plugin;
+import java.util.List;
+
+/** The faults and routine operations with which {@code skew tune} exercises a system. */
+public interface TuningSupport extends Plugin {
+
+  /** What it simulates for rules that read the system's metrics, if no scenario is given. */
+  default List<PlannedSystem> plans() {
+    return List.of();
+  }
+
+  /** The smallest group that stays available while one node restarts. */
+  default int redundantSize() {
+    return 2;
+  }
+
+  /** Adds one step of a rolling restart, and returns the second at which it ends. */
+  default long restart(RoutineScript script, RoutineScript.Restart step) {
+    return script.restart(step.at(), step.down(), step.node(), !step.isGraceful());
+  }
+
+  default void routineDeploy(RoutineScript script, List<Topology.Node> group) {}
+
+  default void transferLeader(RoutineScript script, List<Topology.Node> group) {}
+
+  /** The node selector of a short pause. */
+  default String pauseTarget(RoutineScript script, List<Topology.Node> group) {
+    return script.anyOf(group);
+  }
+}

@@ -1,0 +1,156 @@
+package dev.skew.system.client;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Mitigation.ClientTimeout;
+import dev.skew.world.fault.Mitigation.Cordon;
+import dev.skew.world.fault.Mitigation.Uncordon;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.RunbookAct.FreezeWrites;
+import dev.skew.world.fault.RunbookAct.Front;
+import dev.skew.world.fault.RunbookAct.ResumeWrites;
+import dev.skew.world.fault.RunbookAct.Scope;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The commands for clients and their load balancers, and {@code chaos clear}. */
+final class ClientFaults {
+
+  private static final Flag<String> WORKLOAD = Flag.name("name", "workload name (default: all)");
+  private static final Flag<Double> FACTOR =
+      Flag.number("factor", null, "timeout multiplier, at least 1");
+  private static final Flag<Double> LOAD =
+      Flag.number("factor", null, "multiplier of the scenario's request rate; 0 stops requests");
+  private static final Flag<Front> OF =
+      Flag.choice("of", Front.values(), Front::label, Front.ALL, "target system");
+  private static final Flag<Scope> SCOPE =
+      Flag.choice("scope", Scope.values(), Scope::label, Scope.ALL, "writes to reject");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("", "workload", Fault.Workload.class)
+              .withoutNodes()
+              .with(WORKLOAD, Fault.Workload::name)
+              .with(LOAD, Fault.Workload::factor)
+              .make(
+                  "scale the client request rate",
+                  args -> new Fault.Workload(args.get(WORKLOAD), args.get(LOAD)))
+              .select(ClientFaults::allServers)
+              .validate((fault, scope) -> checkWorkload(fault.name(), scope))
+              .reconcile(ClientFaults::scale)
+              .drill(FaultClass.OVERLOAD, FaultClass.RETRY_STORM)
+              .drillIf(fault -> fault.factor() <= 1),
+          FaultType.of("client", "timeout", ClientTimeout.class)
+              .withoutNodes()
+              .with(WORKLOAD, ClientTimeout::workload)
+              .with(FACTOR, ClientTimeout::factor)
+              .make(
+                  "increase client timeouts",
+                  args -> new ClientTimeout(args.get(WORKLOAD), args.get(FACTOR)))
+              .select(ClientFaults::allServers)
+              .validate((fault, scope) -> checkWorkload(fault.workload(), scope))
+              .reconcile(ActiveFault::updateMitigations),
+          FaultType.of("node", "cordon", Cordon.class)
+              .make("remove nodes from all load balancers", args -> new Cordon())
+              .reconcile(ActiveFault::updateMitigations),
+          FaultType.of("node", "uncordon", Uncordon.class)
+              .atOnce()
+              .make("return nodes to the load balancers", args -> new Uncordon())
+              .apply(ClientFaults::uncordon),
+          FaultType.of("writes", "freeze", FreezeWrites.class)
+              .withoutNodes()
+              .atOnce()
+              .with(OF, FreezeWrites::of)
+              .with(SCOPE, FreezeWrites::scope)
+              .make(
+                  "reject client writes before they reach a server",
+                  args -> new FreezeWrites(args.get(OF), args.get(SCOPE)))
+              .refuse(active -> refuse(active, active.fault().of(), active.fault().scope()))
+              .apply(active -> setGate(active, active.fault().of(), active.fault().scope())),
+          FaultType.of("writes", "resume", ResumeWrites.class)
+              .withoutNodes()
+              .atOnce()
+              .with(OF, ResumeWrites::of)
+              .make("accept client writes again", args -> new ResumeWrites(args.get(OF)))
+              .refuse(active -> refuse(active, active.fault().of(), null))
+              .apply(active -> setGate(active, active.fault().of(), null)),
+          FaultType.of("", "clear", Fault.Clear.class)
+              .withoutNodes()
+              .atOnce()
+              .make("clear all active faults", args -> new Fault.Clear())
+              .select(ClientFaults::allServers)
+              .apply(clear -> clear.active(Fault.class).forEach(ActiveFault::end)));
+
+  private ClientFaults() {}
+
+  /** The trace lists all servers for these commands. */
+  private static List<NodeId> allServers(Fault fault, NodeSelector selector, Choices choices) {
+    return choices.of(selector);
+  }
+
+  private static Optional<Reason> checkWorkload(String name, FaultScope scope) {
+    return Refusal.ifUnknown("workload", name, scope.workloads());
+  }
+
+  private static void scale(ActiveFault<Fault.Workload> active) {
+    String name = active.fault().name();
+    double factor = 1;
+    for (ActiveFault<Fault.Workload> each : active.active(Fault.Workload.class)) {
+      factor *= each.fault().name().equals(name) ? each.fault().factor() : 1;
+    }
+    active.targets().workload(name, factor);
+  }
+
+  private static void uncordon(ActiveFault<Uncordon> uncordon) {
+    for (ActiveFault<Cordon> cordon : uncordon.active(Cordon.class)) {
+      List<NodeId> rest = cordon.nodesExcept(uncordon.nodes());
+      if (rest.isEmpty()) {
+        cordon.end();
+      } else if (rest.size() < cordon.nodes().size()) {
+        cordon.release(uncordon.nodes());
+        uncordon.updateMitigations();
+      }
+    }
+  }
+
+  /** Refuses to set the write gate to the state that it has; a null scope opens it. */
+  private static Optional<Reason> refuse(
+      ActiveFault<?> active, Front front, @Nullable Scope scope) {
+    List<String> targets = targets(active, front);
+    if (targets.isEmpty()) {
+      return Optional.of(Refusal.NO_NODES_OF_ROLE.with(front.role()));
+    }
+    WriteGate gate = active.get(Cluster.class).writeGate();
+    Reason whose = front == Front.ALL ? Reason.NONE : Refusal.WRITE_TARGET.with(front.label());
+    Refusal refusal = scope == null ? Refusal.WRITES_NOT_FROZEN : Refusal.WRITES_ALREADY_FROZEN;
+    return targets.stream().allMatch(target -> gate.frozen(target) == scope)
+        ? Optional.of(refusal.with(whose))
+        : Optional.empty();
+  }
+
+  private static void setGate(ActiveFault<?> active, Front front, @Nullable Scope scope) {
+    targets(active, front)
+        .forEach(target -> active.get(Cluster.class).writeGate().set(target, scope));
+  }
+
+  /** The workload targets behind a front that have nodes. */
+  private static List<String> targets(ActiveFault<?> active, Front front) {
+    return WorkloadTarget.all().stream()
+        .filter(target -> front == Front.ALL || front.label().equals(target.name()))
+        .filter(target -> !active.targets().withRole(target.role()).isEmpty())
+        .map(WorkloadTarget::name)
+        .toList();
+  }
+}

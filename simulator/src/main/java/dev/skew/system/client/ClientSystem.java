@@ -1,0 +1,51 @@
+package dev.skew.system.client;
+
+import static dev.skew.rehearse.tune.PlannedFault.sustained;
+
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.TuningSupport;
+import dev.skew.world.fault.spi.FaultProvider;
+import dev.skew.world.fault.spi.FaultType;
+import java.util.List;
+
+/** Clients and their load balancers. */
+public final class ClientSystem implements FaultProvider, TuningSupport {
+
+  @Override
+  public String name() {
+    return Topology.CLIENT;
+  }
+
+  @Override
+  public int order() {
+    return 1;
+  }
+
+  @Override
+  public List<FaultType<?>> faults() {
+    return ClientFaults.ALL;
+  }
+
+  @Override
+  public List<PlannedSystem> plans() {
+    return List.of(
+        PlannedSystem.of(
+            PlannedSystem.Subject.CLIENTS,
+            ScrapeJob.CLIENT,
+            sustained(
+                "client-errors",
+                "the server fails 30% of all attempts",
+                "chaos service fail --service api-gw --share 30%"),
+            sustained("client-outage", "all servers are down", "chaos node crash --nodes all"),
+            sustained(
+                "client-latency",
+                "responses take 1.5s instead of 25ms",
+                "chaos service slow --service api-gw --factor 60"),
+            sustained(
+                "client-timeouts",
+                "all requests time out",
+                "chaos service slow --service api-gw --factor 400")));
+  }
+}

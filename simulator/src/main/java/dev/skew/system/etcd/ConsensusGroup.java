@@ -1,0 +1,141 @@
+package dev.skew.system.etcd;
+
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.EtcdObservation;
+import dev.skew.system.etcd.server.EtcdEntries;
+import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.world.raft.Entry;
+import dev.skew.world.raft.RaftState;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The consensus group as an outsider sees it who sees everything. */
+public final class ConsensusGroup implements EtcdObservation, HealthCheck {
+
+  private final List<NodeId> members;
+  private final Cluster cluster;
+
+  public ConsensusGroup(List<NodeId> members, Cluster cluster) {
+    this.members = List.copyOf(members);
+    this.cluster = cluster;
+  }
+
+  /** The member's server, or null while it is down. */
+  public @Nullable EtcdServer server(NodeId node) {
+    return cluster.process(node) instanceof EtcdServer server ? server : null;
+  }
+
+  /** Of the members that claim to lead, the one of the highest term. */
+  public Optional<NodeId> leader() {
+    return leaderAmong(member -> true);
+  }
+
+  Optional<NodeId> leaderAmong(Predicate<NodeId> isCandidate) {
+    NodeId leader = null;
+    long highest = -1;
+    for (NodeId member : members) {
+      if (isUp(member) && isLeader(member) && isCandidate.test(member) && term(member) > highest) {
+        leader = member;
+        highest = term(member);
+      }
+    }
+    return Optional.ofNullable(leader);
+  }
+
+  @Override
+  public List<NodeId> members() {
+    return members;
+  }
+
+  @Override
+  public boolean isUp(NodeId node) {
+    return cluster.process(node) != null;
+  }
+
+  @Override
+  public long life(NodeId node) {
+    return Objects.requireNonNull(cluster.handle(node)).life();
+  }
+
+  @Override
+  public boolean isLeader(NodeId node) {
+    return state(node).isLeader();
+  }
+
+  @Override
+  public long term(NodeId node) {
+    return state(node).term();
+  }
+
+  @Override
+  public long commitIndex(NodeId node) {
+    return state(node).commit();
+  }
+
+  @Override
+  public Object log(NodeId node) {
+    return state(node).log();
+  }
+
+  @Override
+  public long firstIndex(NodeId node) {
+    return state(node).log().firstIndex();
+  }
+
+  @Override
+  public long lastIndex(NodeId node) {
+    return state(node).lastIndex();
+  }
+
+  @Override
+  public long termAt(NodeId node, long index) {
+    return state(node).log().termAt(index);
+  }
+
+  @Override
+  public long fingerprintAt(NodeId node, long index) {
+    Entry entry = state(node).log().entryAt(index);
+    return entry.payload().fingerprint() * 31 + entry.term();
+  }
+
+  @Override
+  public long requestAt(NodeId node, long index) {
+    return EtcdEntries.requestOf(state(node).log().entryAt(index).payload());
+  }
+
+  /** The raft state of a member that is up. */
+  public RaftState state(NodeId node) {
+    EtcdServer server = server(node);
+    if (server == null) {
+      throw new IllegalArgumentException(node + " is down");
+    }
+    return server.state();
+  }
+
+  /** The members that report themselves as leader. */
+  List<NodeId> claimants() {
+    return members.stream().filter(member -> isUp(member) && isLeader(member)).toList();
+  }
+
+  /** One leader, and every live member follows it; there is one where there are members. */
+  @Override
+  public boolean hasLeader() {
+    @Nullable NodeId leader = null;
+    for (NodeId member : members()) {
+      if (!isUp(member)) {
+        continue;
+      }
+      NodeId known = state(member).leader();
+      if (known == null || (leader != null && !leader.equals(known))) {
+        return false;
+      }
+      leader = known;
+    }
+    return leader != null || members().isEmpty();
+  }
+}

@@ -1,0 +1,243 @@
+package dev.skew.system.etcd;
+
+import dev.skew.kernel.Checks;
+import dev.skew.kernel.RandomSource;
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.ConsensusSettings;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.system.etcd.server.EtcdSettings;
+import dev.skew.system.etcd.server.EtcdSoftware;
+import dev.skew.system.etcd.server.RaftWal;
+import dev.skew.system.etcd.server.VoteEvent;
+import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.CheckSuite;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.StreamSettings;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.raft.Configuration;
+import dev.skew.world.raft.EtcdRelease;
+import dev.skew.world.raft.RaftLimits;
+import dev.skew.world.raft.RaftSettings;
+import dev.skew.world.raft.Snapshot;
+import dev.skew.world.raft.UnsafeOptions;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Endpoints;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The etcd cluster of one run. */
+final class EtcdDeployment extends Deployment {
+
+  static final Metric UNCOMMITTED =
+      Metric.gauge(
+          "raft_uncommitted_entries", "Number of uncommitted entries in the member's log.");
+
+  private final ConsensusSettings settings;
+  private final List<NodeId> voters;
+  private final ConsensusGroup group;
+  private final PartitionRepair repair;
+  private final LeadershipWatch leadership = new LeadershipWatch();
+  private final SidesWatch sides;
+
+  EtcdDeployment(EtcdSystem system, Cluster cluster) {
+    super(system, cluster);
+    settings = cluster.scenario().machinery().consensus();
+    voters =
+        cluster.scenario().topology().withRole(EtcdSystem.ROLE).stream()
+            .filter(node -> !node.spare())
+            .map(Topology.Node::id)
+            .toList();
+    group = new ConsensusGroup(members(), cluster);
+    repair = new PartitionRepair(cluster, group);
+    sides = new SidesWatch(cluster, members());
+
+    StreamSettings stream = StreamSettings.raftStream(settings.election());
+    cluster.network().configure(Channel.RAFT_APPEND, stream);
+    cluster.network().configure(Channel.RAFT_MESSAGE, stream);
+    cluster
+        .network()
+        .configure(Channel.RAFT_PIPELINE, StreamSettings.raftPipeline(settings.election()));
+    leadership.listenTo(cluster.trace());
+    sides.listenTo(cluster.trace());
+    cluster.trace().on(VoteEvent.class, this::onVote);
+  }
+
+  ConsensusGroup group() {
+    return group;
+  }
+
+  PartitionRepair repair() {
+    return repair;
+  }
+
+  @Override
+  public ServerSoftware install(Topology.Node node) {
+    RaftWal wal = new RaftWal(Snapshot.initial(Configuration.ofVoters(voters)));
+    return new EtcdSoftware(
+        new EtcdSettings(
+                raft(settings), settings.tick().toNanos(), settings.requestTimeout().toNanos())
+            .withVoteEvidence(settings.voteEvidence()),
+        wal,
+        cluster.newDisk(node.id(), wal),
+        cluster.seed().fork("raft", node.id().name()).random());
+  }
+
+  private static RaftSettings raft(ConsensusSettings consensus) {
+    return new RaftSettings(
+        consensus.electionTicks(),
+        consensus.heartbeatTicks(),
+        consensus.checkQuorum(),
+        consensus.preVote(),
+        new RaftLimits(
+            RaftLimits.ETCD.messageBytes(),
+            RaftLimits.ETCD.inflightMessages(),
+            consensus.snapshotCount(),
+            consensus.catchUpEntries()),
+        consensus.release() == ConsensusSettings.Release.V3_5 ? EtcdRelease.V3_5 : EtcdRelease.V3_4,
+        new UnsafeOptions(
+            consensus.unsafe().leaseReads(),
+            consensus.unsafe().votesNotPersisted(),
+            consensus.unsafe().fsyncSkipped()));
+  }
+
+  /** rafthttp connects to every peer as it starts, before there is anything to say. */
+  @Override
+  public void connect() {
+    for (NodeId from : voters) {
+      for (NodeId to : voters) {
+        if (!from.equals(to)) {
+          cluster.network().connect(from, to, Channel.RAFT_APPEND);
+          cluster.network().connect(from, to, Channel.RAFT_MESSAGE);
+        }
+      }
+    }
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    return new EtcdExporter(host.id(), host.handle(), host.software().disk(), clock);
+  }
+
+  @Override
+  public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
+    return InHouseExporter.of(
+        host.handle(),
+        EtcdServer.class,
+        (page, server) ->
+            page.count(UNCOMMITTED, server.state().lastIndex() - server.state().commit()));
+  }
+
+  /** A balancer finds the leader by polling the status of every endpoint that it can reach. */
+  @Override
+  public Endpoints endpoints(Topology.Node client, Endpoints configured) {
+    return new Endpoints() {
+      @Override
+      public List<NodeId> all() {
+        return configured.all();
+      }
+
+      @Override
+      public Optional<NodeId> leader() {
+        return group.leaderAmong(member -> cluster.isLinked(client.id(), member));
+      }
+
+      @Override
+      public List<NodeId> nearest() {
+        return configured.nearest();
+      }
+    };
+  }
+
+  @Override
+  public Optional<NodeId> leader() {
+    return group.leader();
+  }
+
+  @Override
+  public Optional<Checks> checks() {
+    return Optional.of(new Checks(CheckOptions.forConsensus(), new EtcdStoreView(group)));
+  }
+
+  @Override
+  public void attach(CheckSuite suite) {
+    suite.watch(group);
+    cluster.observe(
+        members(),
+        member -> {
+          if (group.isUp(member)) {
+            suite.onNodeChanged(cluster.queue().nowNanos(), member);
+          }
+        });
+  }
+
+  @Override
+  public HealthCheck health() {
+    return group;
+  }
+
+  @Override
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    if (!(type instanceof Measure measure)) {
+      return null;
+    }
+    return switch (measure) {
+      case MINORITY_WRITES_SUCCEEDED -> ConsensusMeters.minorityWritesSucceeded(sides);
+      case WRITE_AVAILABILITY_MAJORITY -> ConsensusMeters.majorityWriteAvailability(sides);
+      case MINORITY_READ_AVAILABILITY -> ConsensusMeters.minorityReadAvailability(sides);
+      case LEADERS_AT_ONCE -> ConsensusMeters.leadersAtOnce(leadership);
+      case SPLIT_BRAIN_TIME -> ConsensusMeters.splitBrainTime(leadership);
+      case LEADERS -> ConsensusMeters.leaders(leadership);
+      case LEADERLESS_TIME -> ConsensusMeters.leaderlessTime(leadership);
+      case LEADER_CHANGES -> ConsensusMeters.leaderChanges();
+      case ELECTIONS -> ConsensusMeters.elections();
+      case FORK_LENGTH -> ConsensusMeters.forkLength(group);
+      default -> null;
+    };
+  }
+
+  @Override
+  public List<MeasureType> reportedMeasures() {
+    return members().isEmpty()
+        ? List.of()
+        : List.of(
+            Measure.LEADER_CHANGES,
+            Measure.ELECTIONS,
+            Measure.LEADERS_AT_ONCE,
+            Measure.SPLIT_BRAIN_TIME,
+            Measure.FORK_LENGTH);
+  }
+
+  @Override
+  public void narrate(TimelineSink timeline) {
+    new EtcdTimeline(timeline).listenTo(cluster.trace());
+  }
+
+  @Override
+  public void lie(NodeId node, FaultTargets.Dishonesty dishonesty, RandomSource random) {
+    ((EtcdSoftware) cluster.software(node)).voteTwice(dishonesty.probability(), random);
+  }
+
+  private void onVote(long atNanos, VoteEvent event) {
+    if (event instanceof VoteEvent.LieTold lie) {
+      cluster.lies().onLie(lie.node());
+    } else if (event instanceof VoteEvent.Accused accused) {
+      cluster.lies().onAccused(atNanos, accused.proof().voter());
+    } else if (event instanceof VoteEvent.Expelled expelled) {
+      cluster.lies().onQuarantined(atNanos, expelled.peer());
+    }
+  }
+}

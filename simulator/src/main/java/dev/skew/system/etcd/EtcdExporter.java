@@ -1,0 +1,185 @@
+package dev.skew.system.etcd;
+
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.ProcessMetrics;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.system.etcd.server.EtcdCounters;
+import dev.skew.system.etcd.server.EtcdRpc;
+import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.system.etcd.server.GrpcCode;
+import dev.skew.system.etcd.server.MemberId;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.node.WalDisk;
+import dev.skew.world.raft.EtcdRelease;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The metrics page of an etcd member (etcd 3.4 and 3.5). Peers go by their ids; labels that etcd
+ * spells with a capital letter have one. As in etcd, a failure that never happened has no series.
+ */
+public final class EtcdExporter implements Exporter {
+
+  static final Metric HAS_LEADER =
+      Metric.gauge("etcd_server_has_leader", "Whether the member has a leader (1) or not (0).");
+  static final Metric IS_LEADER =
+      Metric.gauge(
+          "etcd_server_is_leader",
+          "Whether the member considers itself the leader (1) or not (0).");
+  static final Metric LEADER_CHANGES =
+      Metric.counter(
+          "etcd_server_leader_changes_seen_total",
+          "Total number of leader changes seen by the member.");
+  static final Metric COMMITTED =
+      Metric.gauge("etcd_server_proposals_committed_total", "Index of the last committed entry.");
+  static final Metric APPLIED =
+      Metric.gauge("etcd_server_proposals_applied_total", "Index of the last applied entry.");
+  static final Metric PENDING =
+      Metric.gauge("etcd_server_proposals_pending", "Number of proposals waiting to be applied.");
+  static final Metric FAILED =
+      Metric.counter("etcd_server_proposals_failed_total", "Total number of failed proposals.");
+  static final Metric HEARTBEAT_FAILURES =
+      Metric.counter(
+          "etcd_server_heartbeat_send_failures_total",
+          "Total number of leader heartbeats sent late because of a slow disk or CPU.");
+  static final Metric VERSION =
+      Metric.gauge("etcd_server_version", "Server version, as a label. Always 1.");
+  static final Metric ID = Metric.gauge("etcd_server_id", "Member ID, as a label. Always 1.");
+  static final Metric ROUND_TRIP =
+      Metric.histogram(
+          "etcd_network_peer_round_trip_time_seconds",
+          "Round-trip time to a peer, probed every 30 seconds.");
+  static final Metric SENT_FAILURES =
+      Metric.counter(
+          "etcd_network_peer_sent_failures_total", "Total number of failed sends to a peer.");
+  static final Metric SENT_BYTES =
+      Metric.counter("etcd_network_peer_sent_bytes_total", "Total number of bytes sent to a peer.");
+  static final Metric RECEIVED_BYTES =
+      Metric.counter(
+          "etcd_network_peer_received_bytes_total", "Total number of bytes received from a peer.");
+  static final Metric ACTIVE_PEERS =
+      Metric.gauge("etcd_network_active_peers", "Whether a peer is connected.");
+  static final Metric DISCONNECTED =
+      Metric.counter(
+          "etcd_network_disconnected_peers_total", "Total number of disconnections from a peer.");
+  static final Metric FSYNC =
+      Metric.histogram(
+          "etcd_disk_wal_fsync_duration_seconds", "Latency of write-ahead log fsync calls.");
+  static final Metric DB_SIZE =
+      Metric.gauge("etcd_mvcc_db_total_size_in_bytes", "Size of the database on disk.");
+  static final Metric DB_IN_USE =
+      Metric.gauge(
+          "etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the database logically in use.");
+  static final Metric HANDLED =
+      Metric.counter(
+          "grpc_server_handled_total",
+          "Total number of RPCs completed on the server, by status code.");
+
+  private static final Labels V3_4 = Labels.of("server_version", "3.4.23");
+  private static final Labels V3_5 = Labels.of("server_version", "3.5.17");
+
+  private final NodeHandle handle;
+  private final WalDisk<?> disk;
+  private final ProcessMetrics process;
+  private final String self;
+  private final Labels id;
+  private final Map<NodeId, PeerLabels> peers = new HashMap<>(); // never iterated
+  private final List<Call> calls = new ArrayList<>();
+
+  private record PeerLabels(Labels to, Labels from, Labels pair) {}
+
+  private record Call(EtcdRpc rpc, GrpcCode code, Labels labels) {}
+
+  public EtcdExporter(NodeId node, NodeHandle handle, WalDisk<?> disk, MachineClock clock) {
+    this.handle = handle;
+    this.disk = disk;
+    this.process = new ProcessMetrics(handle, clock);
+    this.self = MemberId.of(node);
+    this.id = Labels.of("server_id", self);
+    for (EtcdRpc rpc : EtcdRpc.values()) {
+      for (GrpcCode code : GrpcCode.values()) {
+        calls.add(new Call(rpc, code, labels(rpc, code)));
+      }
+    }
+  }
+
+  private static Labels labels(EtcdRpc rpc, GrpcCode code) {
+    return Labels.of(
+        "grpc_service",
+        rpc.service(),
+        "grpc_method",
+        rpc.method(),
+        "grpc_type",
+        "unary",
+        "grpc_code",
+        code.label());
+  }
+
+  @Override
+  public void collect(MetricSink sink) {
+    if (handle.process() instanceof EtcdServer server) {
+      Page page = new Page(sink);
+      process.collect(page);
+      collectServer(page, server);
+      collectPeers(page, server.counters());
+      page.histogram(FSYNC, Labels.EMPTY, disk.syncs());
+      for (Call call : calls) {
+        page.count(HANDLED, call.labels, server.counters().handled(call.rpc, call.code));
+      }
+    }
+  }
+
+  private void collectServer(Page page, EtcdServer server) {
+    EtcdCounters counters = server.counters();
+    page.flag(HAS_LEADER, server.state().hasLeader());
+    page.flag(IS_LEADER, server.state().isLeader());
+    page.count(LEADER_CHANGES, counters.leaderChanges());
+    page.count(COMMITTED, server.state().commit());
+    page.count(APPLIED, server.appliedIndex());
+    page.count(PENDING, server.pendingProposals());
+    page.count(FAILED, counters.proposalsFailed());
+    page.count(HEARTBEAT_FAILURES, counters.heartbeatSendFailures());
+    page.flag(VERSION, version(server.state().settings().release()), true);
+    page.flag(ID, id, true);
+    page.count(DB_SIZE, server.storeBytes());
+    page.count(DB_IN_USE, server.storeBytes());
+  }
+
+  private void collectPeers(Page page, EtcdCounters counters) {
+    List<NodeId> connected = counters.connectedPeers();
+    for (EtcdCounters.Peer peer : counters.peers()) {
+      PeerLabels labels = peers.computeIfAbsent(peer.node(), this::labelsOf);
+      page.histogram(ROUND_TRIP, labels.to, peer.roundTrips());
+      page.countIfAny(SENT_FAILURES, labels.to, peer.sentFailures());
+      page.countIfAny(SENT_BYTES, labels.to, counters.sentBytes(peer));
+      page.countIfAny(RECEIVED_BYTES, labels.from, counters.receivedBytes(peer));
+      page.countIfAny(DISCONNECTED, labels.pair, peer.disconnects());
+      boolean isConnected = connected.contains(peer.node());
+      if (isConnected || peer.disconnects() > 0) {
+        page.flag(ACTIVE_PEERS, labels.pair, isConnected);
+      }
+    }
+  }
+
+  private PeerLabels labelsOf(NodeId peer) {
+    String other = MemberId.of(peer);
+    return new PeerLabels(
+        Labels.of("To", other),
+        Labels.of("From", other),
+        Labels.of("Local", self, "Remote", other));
+  }
+
+  private static Labels version(EtcdRelease release) {
+    return switch (release) {
+      case V3_4 -> V3_4;
+      case V3_5 -> V3_5;
+    };
+  }
+}

@@ -1,0 +1,249 @@
+package dev.skew.system.etcd;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.etcd.server.AdminRequest;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.NodeSelector.Group;
+import dev.skew.world.fault.NodeSelector.Named;
+import dev.skew.world.fault.RaftAct;
+import dev.skew.world.fault.RaftAct.AddMember;
+import dev.skew.world.fault.RaftAct.MoveLeader;
+import dev.skew.world.fault.RaftAct.Promote;
+import dev.skew.world.fault.RaftAct.Rejoin;
+import dev.skew.world.fault.RaftAct.RemoveMember;
+import dev.skew.world.fault.RaftAct.ReplayWal;
+import dev.skew.world.fault.RaftAct.StepDown;
+import dev.skew.world.fault.SelectionRefusedException;
+import dev.skew.world.fault.SelectorText;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.node.NodeActor;
+import dev.skew.world.raft.MembershipChange;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The commands of the consensus group's operators. */
+final class EtcdFaults {
+
+  private static final String GROUP = "raft";
+
+  private static final Flag<NodeSelector> TO =
+      new Flag<>(
+          "to",
+          "NODE",
+          EtcdFaults::one,
+          NodeSelector::toString,
+          null,
+          "new leader: a name such as etcd-1, or follower for any follower");
+  private static final Flag<NodeSelector> CLAIMANTS =
+      Flag.nodes(
+          "nodes",
+          NodeSelector.ALL,
+          "members to step down; all selects every member that reports itself as leader");
+  private static final Flag<NodeSelector> MEMBER =
+      new Flag<>(
+          "node",
+          "NODE",
+          EtcdFaults::one,
+          NodeSelector::toString,
+          null,
+          "member: a name such as etcd-3, or follower for any follower");
+  private static final Flag<Duration> DOWN =
+      Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
+
+  private static final Flag<NodeSelector> PARTITION =
+      Flag.nodes("nodes", null, "members of the partition to keep");
+  private static final Flag<Boolean> FORCE =
+      Flag.toggle("force", "start a new cluster without a quorum (etcd --force-new-cluster)");
+  private static final Flag<NodeSelector> JOINING =
+      Flag.nodes("nodes", null, "members to rejoin, such as etcd-3,etcd-4");
+  private static final Flag<NodeSelector> WAL_OF =
+      new Flag<>(
+          "node",
+          "NODE",
+          EtcdFaults::named,
+          NodeSelector::toString,
+          null,
+          "member whose WAL to replay, such as etcd-3; it may be down");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of(GROUP, "move-leader", MoveLeader.class)
+              .on(TO)
+              .atOnce()
+              .make("transfer leadership (etcdctl move-leader)", args -> new MoveLeader())
+              .select(EtcdFaults::select)
+              .refuse(EtcdFaults::requireLeader)
+              .apply(EtcdFaults::moveLeader)
+              .answered(),
+          FaultType.of(GROUP, "step-down", StepDown.class)
+              .on(CLAIMANTS)
+              .onAllNodes()
+              .atOnce()
+              .with(DOWN, StepDown::down)
+              .make(
+                  "restart leaders gracefully, transferring leadership (kill -TERM)",
+                  args -> new StepDown(args.get(DOWN)))
+              .select(EtcdFaults::selectLeaders)
+              .refuse(EtcdFaults::requireClaimants)
+              .apply(EtcdFaults::terminate),
+          FaultType.of(GROUP, "promote", Promote.class)
+              .on(PARTITION)
+              .atOnce()
+              .with(FORCE, Promote::force)
+              .make(
+                  "keep one partition as the cluster and stop the other members",
+                  args -> new Promote(args.get(FORCE)))
+              .select(EtcdFaults::select)
+              .refuse(act -> repair(act).refusePromotion(act.nodes(), act.fault().force()))
+              .apply(act -> repair(act).promote(act.nodes(), act.fault().force(), act::answer))
+              .answered(),
+          FaultType.of(GROUP, "rejoin", Rejoin.class)
+              .on(JOINING)
+              .atOnce()
+              .make(
+                  "rejoin members with the leader's data (member remove, member add)",
+                  args -> new Rejoin())
+              .select(EtcdFaults::select)
+              .refuse(act -> repair(act).refuseRejoin(act.nodes()))
+              .apply(act -> repair(act).startRejoin(act.nodes(), act::answer))
+              .answered(),
+          FaultType.of(GROUP, "replay-wal", ReplayWal.class)
+              .on(WAL_OF)
+              .atOnce()
+              .make(
+                  "replay writes from a member's WAL that conflict with the leader's log",
+                  args -> new ReplayWal())
+              .select(EtcdFaults::select)
+              .refuse(act -> repair(act).refuseReplay(act.nodes()))
+              .apply(act -> repair(act).replay(act.nodes(), act::answer))
+              .answered(),
+          FaultType.of(GROUP, "add-member", AddMember.class)
+              .on(MEMBER)
+              .atOnce()
+              .make("add a spare node to the cluster (etcdctl member add)", args -> new AddMember())
+              .select(EtcdFaults::select)
+              .refuse(EtcdFaults::requireLeader)
+              .apply(act -> changeMember(act, MembershipChange.Kind.ADD_VOTER))
+              .answered(),
+          FaultType.of(GROUP, "remove-member", RemoveMember.class)
+              .on(MEMBER)
+              .atOnce()
+              .make(
+                  "remove a member permanently (etcdctl member remove)", args -> new RemoveMember())
+              .select(EtcdFaults::select)
+              .refuse(EtcdFaults::requireLeader)
+              .apply(act -> changeMember(act, MembershipChange.Kind.REMOVE))
+              .answered());
+
+  private EtcdFaults() {}
+
+  private static NodeSelector named(String text) {
+    NodeSelector selector = SelectorText.read(text);
+    if (selector.amount() instanceof Named chosen && chosen.names().size() == 1) {
+      return selector;
+    }
+    throw new IllegalArgumentException("must be the name of one member, got " + text);
+  }
+
+  private static NodeSelector one(String text) {
+    NodeSelector selector = SelectorText.read(text);
+    boolean plain = selector.role() == null && selector.region() == null;
+    boolean single = selector.amount() instanceof Named chosen && chosen.names().size() == 1;
+    if (plain && (single || selector.amount() == Group.FOLLOWER)) {
+      return selector;
+    }
+    throw new IllegalArgumentException("must be the name of one member or follower, got " + text);
+  }
+
+  private static List<NodeId> select(RaftAct act, NodeSelector selector, Choices choices) {
+    return choices.only(
+        choices.require(EtcdSystem.ROLE, EtcdReason.NO_CONSENSUS_GROUP), selector, act::rejection);
+  }
+
+  /** Here {@code all} means every member that reports itself as leader. */
+  private static List<NodeId> selectLeaders(RaftAct act, NodeSelector selector, Choices choices) {
+    List<NodeId> nodes = select(act, selector, choices);
+    if (!selector.equals(NodeSelector.ALL)) {
+      return nodes;
+    }
+    List<NodeId> leaders =
+        choices
+            .scope()
+            .find(EtcdDeployment.class)
+            .map(etcd -> etcd.group().claimants())
+            .orElse(nodes.subList(0, 1));
+    if (leaders.isEmpty()) {
+      throw new SelectionRefusedException(EtcdReason.NO_CLAIMANT.with());
+    }
+    return leaders;
+  }
+
+  /** Lists the endpoints as Go prints a slice. */
+  private static Optional<Reason> requireLeader(ActiveFault<?> act) {
+    String endpoints =
+        group(act).members().stream().map(NodeId::name).collect(Collectors.joining(" ", "[", "]"));
+    return group(act).claimants().isEmpty()
+        ? Optional.of(Reason.verbatim("no leader endpoint given at " + endpoints))
+        : Optional.empty();
+  }
+
+  private static Optional<Reason> requireClaimants(ActiveFault<StepDown> act) {
+    return act.nodesExcept(group(act).claimants()).stream()
+        .findFirst()
+        .map(EtcdReason.NOT_A_CLAIMANT::with);
+  }
+
+  private static void terminate(ActiveFault<StepDown> act) {
+    NodeActor.Terminate order = new NodeActor.Terminate(act.fault().down().toNanos());
+    act.nodes().forEach(node -> act.get(Cluster.class).tell(node, order));
+  }
+
+  private static void moveLeader(ActiveFault<MoveLeader> act) {
+    NodeId leader = group(act).leader().orElseThrow();
+    NodeId to = act.nodes().get(0);
+    act.get(Cluster.class)
+        .console()
+        .ask(
+            leader,
+            id -> new AdminRequest.MoveLeader(id, to),
+            Reason.verbatim("Leadership transferred from " + leader + " to " + to),
+            act::answer);
+  }
+
+  /** A member is let in first, then its process is started ({@code --initial-cluster-state}). */
+  private static void changeMember(ActiveFault<?> act, MembershipChange.Kind kind) {
+    Cluster cluster = act.get(Cluster.class);
+    NodeId node = act.nodes().get(0);
+    boolean isRemoved = kind == MembershipChange.Kind.REMOVE;
+    cluster
+        .console()
+        .ask(
+            group(act).leader().orElseThrow(),
+            id -> new AdminRequest.ChangeMember(id, new MembershipChange(kind, node)),
+            Reason.verbatim(
+                "Member " + node + (isRemoved ? " removed from cluster" : " added to cluster")),
+            (done, text) -> {
+              if (done && isRemoved) {
+                cluster.left(node);
+              } else if (done) {
+                cluster.joined(node);
+              }
+              act.answer(done, text);
+            });
+  }
+
+  private static ConsensusGroup group(ActiveFault<?> act) {
+    return act.get(EtcdDeployment.class).group();
+  }
+
+  private static PartitionRepair repair(ActiveFault<?> act) {
+    return act.get(EtcdDeployment.class).repair();
+  }
+}

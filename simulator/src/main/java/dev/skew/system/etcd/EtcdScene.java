@@ -1,0 +1,47 @@
+package dev.skew.system.etcd;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.scene.Chronicle;
+import dev.skew.rehearse.scene.SceneSource;
+import dev.skew.rehearse.scene.WriteReader;
+import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.world.network.NetworkEvent.MessageDelivered;
+import dev.skew.world.raft.RaftMessage;
+import dev.skew.world.raft.RaftNotice;
+import dev.skew.world.raft.Role;
+
+/** Elections and log replication in the cluster view. */
+interface EtcdScene extends SceneSource {
+
+  @Override
+  default void chronicle(Chronicle chronicle, long atNanos, TraceEvent event) {
+    if (event instanceof EtcdLogged logged) {
+      if (logged.notice() instanceof RaftNotice.CampaignStarted) {
+        chronicle.onCampaign(atNanos);
+      } else if (logged.notice() instanceof RaftNotice.RoleChanged changed) {
+        chronicle.onRoleChanged(atNanos, logged.node(), changed.to() == Role.LEADER);
+      }
+    }
+  }
+
+  @Override
+  default boolean isLandmark(TraceEvent event) {
+    return event instanceof EtcdLogged logged
+        && logged.notice() instanceof RaftNotice.RoleChanged changed
+        && changed.to() == Role.LEADER;
+  }
+
+  @Override
+  default void readWrites(WriteReader reader, MessageDelivered event, long atNanos) {
+    if (event.message() instanceof RaftMessage.AppendEntries append) {
+      if (!append.entries().isEmpty()) {
+        reader.onEntriesSent(
+            event, append.entries().first().index(), append.entries().last().index(), atNanos);
+      }
+      reader.onCommitted(event, append.commit());
+    } else if (event.message() instanceof RaftMessage.AppendResponse response
+        && !response.rejected()) {
+      reader.onEntriesStored(event, response.index(), atNanos);
+    }
+  }
+}

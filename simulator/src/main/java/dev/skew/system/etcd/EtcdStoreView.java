@@ -1,0 +1,42 @@
+package dev.skew.system.etcd;
+
+import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.world.check.StoreView;
+import dev.skew.world.topology.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+
+/** The keys of a consensus group, each kept by every member. */
+public final class EtcdStoreView implements StoreView {
+
+  private final ConsensusGroup view;
+
+  public EtcdStoreView(ConsensusGroup view) {
+    this.view = view;
+  }
+
+  @Override
+  public Collection<String> keys() {
+    TreeSet<String> keys = new TreeSet<>();
+    for (NodeId member : view.members()) {
+      EtcdServer server = view.server(member);
+      if (server != null) {
+        keys.addAll(server.entries().keySet());
+      }
+    }
+    return keys;
+  }
+
+  @Override
+  public List<NodeId> owners(String key) {
+    return view.members().stream().filter(view::isUp).toList();
+  }
+
+  @Override
+  public List<String> values(NodeId owner, String key) {
+    EtcdServer server = view.server(owner);
+    String value = server == null ? null : server.valueOf(key);
+    return value == null ? List.of() : List.of(value);
+  }
+}

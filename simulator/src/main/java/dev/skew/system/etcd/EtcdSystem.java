@@ -1,0 +1,226 @@
+package dev.skew.system.etcd;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.log.LogLine;
+import dev.skew.observe.table.Machine;
+import dev.skew.observe.table.SiteTables;
+import dev.skew.observe.table.TableAgent;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.ConsensusSettings;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.ToolSpec;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Footprint;
+import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.system.etcd.etcdctl.EtcdCluster;
+import dev.skew.system.etcd.etcdctl.Etcdctl;
+import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.system.etcd.server.MemberId;
+import dev.skew.system.etcd.server.VoteEvent;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.Untruth;
+import dev.skew.world.fault.spi.ByzantineSystem;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** An etcd cluster. */
+public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdScene, EtcdTuning {
+
+  static final String ROLE = "etcd";
+
+  @Override
+  public String name() {
+    return ROLE;
+  }
+
+  @Override
+  public int order() {
+    return 10;
+  }
+
+  @Override
+  public int metricsPort() {
+    return 2379;
+  }
+
+  @Override
+  public String jobPattern() {
+    return ROLE;
+  }
+
+  @Override
+  public Optional<Section<?>> section() {
+    return Optional.of(
+        new Section<>(
+            "consensus",
+            ConsensusTable.CONSENSUS,
+            ConsensusSettings.DEFAULT,
+            "Raft settings of the etcd nodes."));
+  }
+
+  @Override
+  public Optional<WorkloadTarget> target() {
+    return Optional.of(
+        new WorkloadTarget(
+            "consensus",
+            ROLE,
+            "etcd",
+            Workload.Target.CONSENSUS.reads(),
+            Feature.LEADER_ROUTE,
+            Feature.TRANSACTIONS,
+            Feature.DELETE));
+  }
+
+  @Override
+  public boolean electsLeader() {
+    return true;
+  }
+
+  @Override
+  public boolean allowsSpares() {
+    return true;
+  }
+
+  @Override
+  public List<FaultType<?>> faults() {
+    return EtcdFaults.ALL;
+  }
+
+  @Override
+  public boolean supports(Set<Untruth> behaviors) {
+    return behaviors.contains(Untruth.VOTE);
+  }
+
+  @Override
+  public List<NodeId> selectByzantine(NodeSelector selector, Choices choices) {
+    return choices.ofRole(ROLE, selector, EtcdReason.NO_CONSENSUS_GROUP, EtcdReason.NOT_A_VOTER);
+  }
+
+  /** Every report lists the Raft invariants, even if there are no members. */
+  @Override
+  public boolean isDeployedIn(Scenario scenario) {
+    return true;
+  }
+
+  @Override
+  public Deployment deploy(Cluster cluster) {
+    return new EtcdDeployment(this, cluster);
+  }
+
+  @Override
+  public List<Labels> failureSeries(Scenario scenario, String node) {
+    List<Labels> series = new ArrayList<>();
+    List<Topology.Node> members = scenario.topology().withRole(ROLE);
+    String self =
+        members.stream()
+            .map(Topology.Node::id)
+            .filter(id -> id.name().equals(node))
+            .map(MemberId::of)
+            .findFirst()
+            .orElse("");
+    for (Topology.Node member : members) {
+      String peer = MemberId.of(member.id());
+      if (!peer.equals(self)) {
+        // Followers exchange messages only during an election.
+        series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_bytes_total", "To", peer));
+        series.add(Labels.of(Labels.NAME, "etcd_network_peer_received_bytes_total", "From", peer));
+        series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_failures_total", "To", peer));
+        series.add(
+            Labels.of(
+                Labels.NAME,
+                "etcd_network_disconnected_peers_total",
+                "Local",
+                self,
+                "Remote",
+                peer));
+      }
+    }
+    return series;
+  }
+
+  @Override
+  public Footprint footprint() {
+    return new Footprint() {
+      @Override
+      public double series(double servers) {
+        return servers * (150 + 25 * servers);
+      }
+
+      @Override
+      public double peerBytes(double servers, double requests) {
+        return 3 * servers * servers * CONNECTION_BYTES;
+      }
+
+      @Override
+      public double workloadBytes(Load load) {
+        return load.checkerBytes()
+            + load.keys() * 600
+            + Math.min(load.requests(), load.keys() * 64) * 250
+            + load.rows() * load.servers() * 160
+            + Math.min(load.writes(), 200_000) * (300 + 25 * load.servers());
+      }
+    };
+  }
+
+  @Override
+  public Optional<LogLine> logLine(TraceEvent event) {
+    if (event instanceof EtcdLogged logged) {
+      return Optional.of(EtcdLines.of(logged));
+    }
+    return event instanceof VoteEvent vote ? EtcdLines.of(vote) : Optional.empty();
+  }
+
+  @Override
+  public TableAgent tableAgent(SiteTables site) {
+    return new RaftLogAgent();
+  }
+
+  @Override
+  public List<ToolSpec> tools() {
+    return List.of(
+        new ToolSpec(
+            "etcdctl",
+            "inspect and manage the etcd cluster",
+            """
+        etcdctl endpoint status [--cluster] [-w table|json|simple]
+        etcdctl endpoint health [--cluster] [-w table|json|simple]
+        etcdctl endpoint hashkv [--cluster]      compare data hashes across members
+        etcdctl member list [-w table|json|simple]
+        etcdctl member remove MEMBER_ID          permanent; requires a quorum of the other members
+        etcdctl member add NAME --peer-urls=URL  add a spare node
+        etcdctl move-leader MEMBER_ID
+        etcdctl get KEY [END] [--prefix] [--keys-only] [--limit=N] [--consistency=s] [-w json]
+          --endpoints=http://etcd-0:2379,...   members to query (default on the bastion: all)
+          --command-timeout=5s                 timeout per endpoint
+        """,
+            ROLE,
+            Etcdctl::open));
+  }
+
+  /** A leader hands over before it exits. */
+  @Override
+  public String terminateCommand(Machine pod) {
+    return pod.process() instanceof EtcdServer server && server.state().isLeader()
+        ? "chaos raft step-down --nodes " + pod.id()
+        : SimulatedSystem.super.terminateCommand(pod);
+  }
+
+  @Override
+  public Optional<String> healthPage(Hosts hosts, NodeId node) {
+    return Optional.of(
+        "{\"health\":\"" + new EtcdCluster(hosts).leaderBehind(node).isPresent() + "\"}");
+  }
+}

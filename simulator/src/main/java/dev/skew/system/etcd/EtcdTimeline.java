@@ -1,0 +1,76 @@
+package dev.skew.system.etcd;
+
+import dev.skew.kernel.Trace;
+import dev.skew.rehearse.simulation.Report.Level;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.VoteEvent;
+import dev.skew.world.raft.BallotBook.DoubleVote;
+import dev.skew.world.raft.RaftNotice;
+import dev.skew.world.raft.Role;
+import dev.skew.world.topology.NodeId;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The timeline lines about elections and double votes. Of repeated accusations, the first. */
+final class EtcdTimeline {
+
+  private final TimelineSink timeline;
+  private final Set<String> said = new HashSet<>();
+  private long campaigns;
+
+  EtcdTimeline(TimelineSink timeline) {
+    this.timeline = timeline;
+  }
+
+  void listenTo(Trace trace) {
+    trace.on(
+        EtcdLogged.class, (atNanos, logged) -> onRaft(atNanos, logged.node(), logged.notice()));
+    trace.on(VoteEvent.class, this::onVote);
+  }
+
+  private void onRaft(long atNanos, NodeId node, RaftNotice notice) {
+    if (notice instanceof RaftNotice.CampaignStarted) {
+      campaigns++;
+    } else if (notice instanceof RaftNotice.RoleChanged changed) {
+      if (changed.to() == Role.LEADER) {
+        String after = campaigns > 1 ? " after " + campaigns + " campaigns" : "";
+        timeline.add(
+            atNanos, Level.NOTE, node + " became leader in term " + changed.term() + after);
+        campaigns = 0;
+      } else if (changed.from() == Role.LEADER) {
+        timeline.add(atNanos, Level.NOTE, node + " lost leadership");
+      }
+    } else if (notice instanceof RaftNotice.QuorumLost lost) {
+      timeline.add(atNanos, Level.NOTE, node + " lost quorum in term " + lost.term());
+    }
+  }
+
+  private void onVote(long atNanos, VoteEvent event) {
+    if (event instanceof VoteEvent.LieTold lie) {
+      timeline.add(
+          atNanos,
+          Level.FAULT,
+          "%s voted for %s in term %d after already voting for %s"
+              .formatted(lie.node(), lie.peer(), lie.term(), lie.voted()));
+    } else if (event instanceof VoteEvent.Accused accused) {
+      DoubleVote proof = accused.proof();
+      once(
+          atNanos,
+          accused.node() + " accuses " + proof.voter(),
+          Level.NOTE,
+          "%s accused %s of voting twice in term %d, for %s and %s"
+              .formatted(
+                  accused.node(), proof.voter(), proof.term(), proof.candidate(), proof.other()));
+    } else if (event instanceof VoteEvent.Expelled expelled) {
+      String text = expelled.peer() + " removed from the cluster for voting twice";
+      once(atNanos, text, Level.HEAL, text);
+    }
+  }
+
+  private void once(long atNanos, String what, Level level, String text) {
+    if (said.add(what)) {
+      timeline.add(atNanos, level, text);
+    }
+  }
+}

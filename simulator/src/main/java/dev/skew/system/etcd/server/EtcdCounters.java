@@ -1,0 +1,190 @@
+package dev.skew.system.etcd.server;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.world.meter.Histogram;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.Traffic;
+import dev.skew.world.node.NodeContext;
+import dev.skew.world.node.PeerStatus;
+import dev.skew.world.raft.RaftMessage;
+import dev.skew.world.raft.RaftState;
+import dev.skew.world.topology.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * What an etcd member's process counts of itself, from its start to its end ({@code
+ * etcdserver/metrics.go} and {@code rafthttp/metrics.go} of etcd 3.4).
+ */
+@SuppressWarnings("EnumOrdinal") // the ordinals never leave this object
+public final class EtcdCounters {
+
+  /** {@code statusMonitoringInterval}, and {@code statusErrorInterval} before the first look. */
+  private static final long PROBE_NANOS = 30 * SimTime.SECOND;
+
+  private static final long FIRST_PROBE_NANOS = 5 * SimTime.SECOND;
+
+  private static final long NEVER = -1;
+
+  private final NodeContext context;
+  private final long tickNanos;
+  private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+  private final long[][] handled = new long[EtcdRpc.values().length][GrpcCode.values().length];
+
+  private long leaderChanges;
+  private long heartbeatSendFailures;
+  private long proposalsFailed;
+
+  /** What a process counts for one of its peers. */
+  public static final class Peer {
+
+    private final NodeId node;
+    private final Traffic before;
+    private final Histogram roundTrips = Histogram.doubling(0.0001, 16);
+    private long sentFailures;
+    private long disconnects;
+    private long lastHeartbeatNanos = NEVER;
+
+    private Peer(NodeId node, Traffic before) {
+      this.node = node;
+      this.before = before;
+    }
+
+    public NodeId node() {
+      return node;
+    }
+
+    /** Seconds, one observation every half minute. */
+    public Histogram roundTrips() {
+      return roundTrips;
+    }
+
+    /** Messages that found no connection, or no room in its buffer. */
+    public long sentFailures() {
+      return sentFailures;
+    }
+
+    public long disconnects() {
+      return disconnects;
+    }
+  }
+
+  EtcdCounters(NodeContext context, long tickNanos, List<NodeId> members) {
+    this.context = context;
+    this.tickNanos = tickNanos;
+    for (NodeId member : members) {
+      if (!member.equals(context.self())) {
+        peers.put(member, new Peer(member, context.traffic(member)));
+      }
+    }
+  }
+
+  /** Every peer that this process has had to do with, in their order. */
+  public Collection<Peer> peers() {
+    return Collections.unmodifiableCollection(peers.values());
+  }
+
+  /** The peers that are connected at the moment. */
+  public List<NodeId> connectedPeers() {
+    return context.connectedPeers();
+  }
+
+  /** Bytes sent to a peer, by this process alone. */
+  public long sentBytes(Peer peer) {
+    return context.traffic(peer.node).sentBytes() - peer.before.sentBytes();
+  }
+
+  /** Bytes received from a peer, by this process alone. */
+  public long receivedBytes(Peer peer) {
+    return context.traffic(peer.node).receivedBytes() - peer.before.receivedBytes();
+  }
+
+  /** How often it saw a leader other than the one it knew last. */
+  public long leaderChanges() {
+    return leaderChanges;
+  }
+
+  /** Heartbeats that a leader sent too late, as it does when its disk or processor is slow. */
+  public long heartbeatSendFailures() {
+    return heartbeatSendFailures;
+  }
+
+  public long proposalsFailed() {
+    return proposalsFailed;
+  }
+
+  /** Calls that were answered with a code. */
+  public long handled(EtcdRpc rpc, GrpcCode code) {
+    return handled[rpc.ordinal()][code.ordinal()];
+  }
+
+  void onHandled(EtcdRpc rpc, GrpcCode code) {
+    handled[rpc.ordinal()][code.ordinal()]++;
+  }
+
+  void onProposalFailed() {
+    proposalsFailed++;
+  }
+
+  void onNewLeader() {
+    leaderChanges++;
+  }
+
+  /** Whoever leads from now on is measured from its first heartbeat ({@code td.Reset}). */
+  void onRoleChanged() {
+    peers.values().forEach(peer -> peer.lastHeartbeatNanos = NEVER);
+  }
+
+  /** A heartbeat is late when the one before is two intervals old ({@code TimeoutDetector}). */
+  void onSend(NodeId to, RaftMessage message) {
+    if (message instanceof RaftMessage.Heartbeat) {
+      Peer peer = peer(to);
+      long nowNanos = context.nowNanos();
+      if (peer.lastHeartbeatNanos != NEVER && nowNanos - peer.lastHeartbeatNanos > 2 * tickNanos) {
+        heartbeatSendFailures++;
+      }
+      peer.lastHeartbeatNanos = nowNanos;
+    }
+  }
+
+  void onUnreachable(NodeId node) {
+    peer(node).sentFailures++;
+  }
+
+  /** A member counts as connected while the stream for raft's messages is. */
+  void onDisconnect(NodeId node, Channel channel) {
+    if (channel == Channel.RAFT_MESSAGE) {
+      peer(node).disconnects++;
+    }
+  }
+
+  /** Looks at round trips when it is time ({@code monitorProbingStatus}). */
+  void onTick(long ticks) {
+    long perProbe = Math.max(1, PROBE_NANOS / tickNanos);
+    if (ticks % perProbe == FIRST_PROBE_NANOS / tickNanos % perProbe) {
+      for (Peer peer : peers.values()) {
+        long roundTripNanos = context.traffic(peer.node).roundTripNanos();
+        if (roundTripNanos > 0) {
+          peer.roundTrips.observeNanos(roundTripNanos);
+        }
+      }
+    }
+  }
+
+  private Peer peer(NodeId node) {
+    return peers.computeIfAbsent(node, joined -> new Peer(joined, Traffic.NONE));
+  }
+
+  PeerStatus peerStatus(RaftState state) {
+    List<NodeId> connected = connectedPeers();
+    return new PeerStatus(
+        new PeerStatus.Consensus(
+            state.role().label(), state.term(), state.commit(), state.leader()),
+        state.configuration().members().stream()
+            .filter(peer -> !peer.equals(state.self()) && !connected.contains(peer))
+            .toList(),
+        List.of());
+  }
+}

@@ -1,0 +1,57 @@
+package dev.skew.system.etcd.server;
+
+import dev.skew.world.kv.Operation;
+import dev.skew.world.raft.MembershipChange;
+
+/** The calls of etcd's API that members answer here, by their names in gRPC. */
+public enum EtcdRpc {
+  RANGE("etcdserverpb.KV", "Range"),
+  PUT("etcdserverpb.KV", "Put"),
+  DELETE_RANGE("etcdserverpb.KV", "DeleteRange"),
+  TXN("etcdserverpb.KV", "Txn"),
+  LEASE_GRANT("etcdserverpb.Lease", "LeaseGrant"),
+  MEMBER_ADD("etcdserverpb.Cluster", "MemberAdd"),
+  MEMBER_REMOVE("etcdserverpb.Cluster", "MemberRemove"),
+  MOVE_LEADER("etcdserverpb.Maintenance", "MoveLeader");
+
+  private final String service;
+  private final String method;
+
+  EtcdRpc(String service, String method) {
+    this.service = service;
+    this.method = method;
+  }
+
+  public String service() {
+    return service;
+  }
+
+  public String method() {
+    return method;
+  }
+
+  /** The call that a client's operation comes with. */
+  static EtcdRpc of(Operation operation) {
+    if (operation instanceof Operation.Get) {
+      return RANGE;
+    }
+    if (operation instanceof Operation.Put) {
+      return PUT;
+    }
+    return operation instanceof Operation.Delete ? DELETE_RANGE : TXN;
+  }
+
+  static EtcdRpc of(AdminRequest request) {
+    if (request instanceof AdminRequest.ChangeMember change) {
+      return of(change.change());
+    }
+    if (request instanceof AdminRequest.GrantLease) {
+      return LEASE_GRANT;
+    }
+    return request instanceof AdminRequest.PutWithLease ? PUT : MOVE_LEADER;
+  }
+
+  static EtcdRpc of(MembershipChange change) {
+    return change.kind() == MembershipChange.Kind.REMOVE ? MEMBER_REMOVE : MEMBER_ADD;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.skew.system.etcd.server;
+
+/**
+ * How a call ended in the words of gRPC, of which etcd has one for each of its errors ({@code
+ * etcdserver/api/v3rpc/rpctypes/error.go}).
+ */
+public enum GrpcCode {
+  OK("OK"),
+  CANCELED("Canceled"),
+  UNKNOWN("Unknown"),
+  DEADLINE_EXCEEDED("DeadlineExceeded"),
+  NOT_FOUND("NotFound"),
+  FAILED_PRECONDITION("FailedPrecondition"),
+  RESOURCE_EXHAUSTED("ResourceExhausted"),
+  UNAVAILABLE("Unavailable");
+
+  private final String label;
+
+  GrpcCode(String label) {
+    this.label = label;
+  }
+
+  /** The name as {@code grpc_code} has it. */
+  public String label() {
+    return label;
+  }
+
+  /** The code that goes with an error's text; an error that etcd has no code for is unknown. */
+  static GrpcCode of(String error) {
+    return switch (error) {
+      case "" -> OK;
+      case "context deadline exceeded" -> DEADLINE_EXCEEDED;
+      case "etcdserver: requested lease not found", "etcdserver: member not found" -> NOT_FOUND;
+      case "etcdserver: too many requests" -> RESOURCE_EXHAUSTED;
+      case "etcdserver: not leader",
+          "etcdserver: bad leader transferee",
+          "etcdserver: lease already exists",
+          "etcdserver: member ID already exist",
+          "etcdserver: re-configuration failed due to not enough started members" ->
+          FAILED_PRECONDITION;
+      case "etcdserver: request timed out",
+          "etcdserver: request timed out, leader transfer took too long",
+          "etcdserver: leader changed",
+          "etcdserver: unhealthy cluster",
+          "etcdserver: server stopped" ->
+          UNAVAILABLE;
+      default -> UNKNOWN;
+    };
+  }
+}

@@ -1,0 +1,30 @@
+package dev.skew.system.etcd.server;
+
+import dev.skew.world.topology.NodeId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** The number by which etcd knows a member, and shows it in metrics and status pages. */
+public final class MemberId {
+
+  private static final String CLUSTER_TOKEN = "etcd-cluster"; // --initial-cluster-token by default
+
+  private MemberId() {}
+
+  /**
+   * In hexadecimal: what a member's peer URL and the cluster's token hash to ({@code
+   * membership.NewMember}), so that it is the same in every run.
+   */
+  public static String of(NodeId member) {
+    String identity = "http://" + member.name() + ":2380" + CLUSTER_TOKEN;
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-1").digest(identity.getBytes(StandardCharsets.UTF_8));
+      return Long.toHexString(ByteBuffer.wrap(hash).getLong());
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java has SHA-1", e);
+    }
+  }
+}

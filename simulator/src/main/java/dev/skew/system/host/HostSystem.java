@@ -1,0 +1,166 @@
+package dev.skew.system.host;
+
+import static dev.skew.rehearse.tune.PlannedFault.once;
+import static dev.skew.rehearse.tune.PlannedFault.repeated;
+import static dev.skew.rehearse.tune.PlannedFault.sustained;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.log.LogLine;
+import dev.skew.observe.log.LogSource;
+import dev.skew.observe.table.SiteTables;
+import dev.skew.observe.table.TableAgent;
+import dev.skew.observe.table.TableSource;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.monitor.MachineExporter;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.shell.ToolProvider;
+import dev.skew.rehearse.shell.ToolSpec;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.PlannedSystem.Subject;
+import dev.skew.rehearse.tune.TuningSupport;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.spi.FaultProvider;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Words;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Machines, links and clocks. It has no servers of its own, so it implements only some facets. */
+public final class HostSystem
+    implements FaultProvider, MachineExporter, LogSource, TableSource, ToolProvider, TuningSupport {
+
+  @Override
+  public String name() {
+    return "node";
+  }
+
+  @Override
+  public int order() {
+    return 0;
+  }
+
+  @Override
+  public List<FaultType<?>> faults() {
+    return Stream.<List<FaultType<?>>>of(
+            NetworkFaults.ALL, NodeFaults.ALL, List.of(LieFault.TYPE), TimeFaults.ALL)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public Map<String, Function<Words, List<Fault>>> hostCommands() {
+    Map<String, Function<Words, List<Fault>>> commands = new LinkedHashMap<>();
+    commands.put("tc", NetemCommand::parse);
+    commands.put("iptables", FirewallCommand::parse);
+    commands.put("date", ClockCommands::date);
+    commands.put("ntpdate", ClockCommands::ntpdate);
+    commands.put("systemctl", ClockCommands::systemctl);
+    return commands;
+  }
+
+  @Override
+  public Exporter exporter(Cluster cluster, Cluster.Host host, MachineClock clock) {
+    return new NodeExporter(host.handle(), clock, cluster.clocks().daemonOf(host.id()));
+  }
+
+  @Override
+  public Optional<LogLine> logLine(TraceEvent event) {
+    return HostLines.of(event);
+  }
+
+  @Override
+  public TableAgent tableAgent(SiteTables site) {
+    return new TimeAgent();
+  }
+
+  @Override
+  public List<ToolSpec> tools() {
+    return List.of(
+        new ToolSpec(
+            "ping",
+            "check reachability and round-trip time",
+            "ssh NODE ping [-c N] [-i SECONDS] OTHER\n",
+            "",
+            shell -> new Ping(shell.hosts())::run),
+        new ToolSpec(
+            "ntpq",
+            "list a node's NTP peers",
+            "ssh NODE ntpq -p\n",
+            "",
+            shell -> new TimeTools(shell.hosts())::ntpq),
+        new ToolSpec(
+            "chronyc",
+            "show NTP status in chrony format",
+            "ssh NODE chronyc tracking|sources\n",
+            "",
+            shell -> new TimeTools(shell.hosts())::chronyc),
+        new ToolSpec(
+            "date",
+            "show or set a node's clock",
+            "ssh NODE date [+FORMAT]\nssh NODE sudo date -s '+30 seconds'\n",
+            "",
+            shell -> new HostCommands(shell.hosts())::date),
+        new ToolSpec(
+            "ntpdate",
+            "step a node's clock to NTP time",
+            "ssh NODE sudo ntpdate -b pool.ntp.org\n",
+            "",
+            shell -> new HostCommands(shell.hosts())::ntpdate),
+        new ToolSpec(
+            "systemctl",
+            "manage a node's NTP daemon and server process",
+            """
+        ssh NODE sudo systemctl status|start|stop|restart ntp|chronyd
+        ssh NODE sudo systemctl status|restart etcd|store|mysqld
+        """,
+            "",
+            shell -> new Systemctl(shell.hosts(), new HostCommands(shell.hosts()))),
+        new ToolSpec(
+            "tc",
+            "configure traffic control on a node",
+            "ssh NODE sudo tc qdisc add dev eth0 root netem delay 500ms\n",
+            "",
+            shell -> new HostCommands(shell.hosts())::silently),
+        new ToolSpec(
+            "iptables",
+            "configure a node's firewall",
+            "ssh NODE sudo iptables -A INPUT -m statistic --mode random --probability 0.1 -j DROP\n",
+            "",
+            shell -> new HostCommands(shell.hosts())::silently));
+  }
+
+  @Override
+  public List<PlannedSystem> plans() {
+    return List.of(
+        PlannedSystem.of(
+            Subject.CLOCKS,
+            ScrapeJob.NODE,
+            sustained(
+                "clock-drift",
+                "one clock gains 50ms per minute, more than NTP can slew",
+                "chaos time drift --rate +50ms/min --nodes 1"),
+            once(
+                "clock-step",
+                "one clock jumps 5m ahead, until NTP corrects it",
+                "chaos time jump --by +5m --nodes 1"),
+            once(
+                "clock-unsynchronized",
+                "one clock jumps 30m ahead, which makes ntpd exit",
+                "chaos time jump --by +30m --nodes 1")),
+        PlannedSystem.of(
+            Subject.HOSTS,
+            ScrapeJob.NODE,
+            sustained("host-down", "one of three hosts is down", "chaos node crash --nodes 1"),
+            repeated(
+                "host-reboot-loop",
+                "one host is down for 45s every 2m",
+                "chaos node crash --nodes api-gw-0 --duration 45s",
+                "2m")));
+  }
+}

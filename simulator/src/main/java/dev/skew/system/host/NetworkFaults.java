@@ -1,0 +1,223 @@
+package dev.skew.system.host;
+
+import dev.skew.world.fault.Direction;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.NetworkFault;
+import dev.skew.world.fault.NetworkFault.Bandwidth;
+import dev.skew.world.fault.NetworkFault.Corrupt;
+import dev.skew.world.fault.NetworkFault.Delay;
+import dev.skew.world.fault.NetworkFault.Duplicate;
+import dev.skew.world.fault.NetworkFault.Heal;
+import dev.skew.world.fault.NetworkFault.Loss;
+import dev.skew.world.fault.NetworkFault.Partition;
+import dev.skew.world.fault.NetworkFault.Reorder;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.Reach;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Arguments;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@code chaos network} commands. */
+final class NetworkFaults {
+
+  private static final Flag<Direction> DIRECTION =
+      Flag.choice(
+          "direction",
+          Direction.values(),
+          Direction::label,
+          Direction.BOTH,
+          "traffic to affect, as seen from the target nodes");
+  private static final Flag<NodeSelector> PEERS =
+      Flag.nodes("peers", NodeSelector.REST, "nodes at the other end of the affected links");
+  private static final Flag<Boolean> CLIENTS =
+      Flag.toggle("clients", "also partition the nodes from clients");
+  private static final Flag<Duration> LATENCY =
+      Flag.duration("latency", null, "latency added to each packet");
+  private static final Flag<Duration> JITTER =
+      Flag.duration("jitter", Duration.ZERO, "variation around the latency");
+  private static final Flag<Double> CORRELATION =
+      Flag.probability("correlation", 0.0, "correlation with the previous packet");
+  private static final Flag<NetworkFault.Spread> SPREAD =
+      Flag.choice(
+          "distribution",
+          NetworkFault.Spread.values(),
+          NetworkFault.Spread::label,
+          NetworkFault.Spread.UNIFORM,
+          "jitter distribution");
+  private static final Flag<Double> PROBABILITY =
+      Flag.probability("probability", null, "probability per packet, such as 10% or 0.1");
+  private static final Flag<Double> BURST =
+      Flag.number("burst", 1.0, "mean number of packets lost in a row");
+  private static final Flag<Integer> GAP =
+      Flag.count("gap", 1, "only every Nth packet may be reordered");
+  private static final Flag<Long> RATE_LIMIT =
+      Flag.bandwidth("rate", "bandwidth limit, such as 10Mbit");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          onLinks(
+                  reach(FaultType.of("network", "partition", Partition.class))
+                      .with(CLIENTS, fault -> fault.reach().clients())
+                      .make("partition nodes from their peers", args -> new Partition(reach(args))))
+              .drill(FaultClass.PARTITION)
+              .search(
+                  SearchEntry.perRole("partition", "", "--clients").exceptAll(),
+                  SearchEntry.perRole(
+                          "one-way partition", "--direction outbound", "--direction inbound")
+                      .exceptAll()),
+          onLinks(
+                  reach(
+                          FaultType.of("network", "delay", Delay.class)
+                              .onAllNodes()
+                              .with(LATENCY, Delay::latency)
+                              .with(JITTER, Delay::jitter)
+                              .with(CORRELATION, Delay::correlation)
+                              .with(SPREAD, Delay::spread))
+                      .make(
+                          "add network latency",
+                          args ->
+                              new Delay(
+                                  args.get(LATENCY),
+                                  args.get(JITTER),
+                                  args.get(CORRELATION),
+                                  args.get(SPREAD),
+                                  reach(args))))
+              .drill(FaultClass.DELAY)
+              .search(
+                  SearchEntry.perRole(
+                      "slow links",
+                      "--latency 50ms",
+                      "--latency 250ms",
+                      "--latency 1s",
+                      "--latency 3s")),
+          onLinks(
+                  reach(
+                          FaultType.of("network", "loss", Loss.class)
+                              .onAllNodes()
+                              .with(PROBABILITY, Loss::probability)
+                              .with(CORRELATION, Loss::correlation)
+                              .with(BURST, Loss::burst))
+                      .make(
+                          "drop packets",
+                          args ->
+                              new Loss(
+                                  args.get(PROBABILITY),
+                                  args.get(CORRELATION),
+                                  args.get(BURST),
+                                  reach(args))))
+              .drill(FaultClass.LOSS)
+              .drillIf(fault -> fault.probability() == 1, FaultClass.PARTITION, FaultClass.LOSS)
+              .search(
+                  SearchEntry.perRole(
+                      "packet loss",
+                      "--probability 5%",
+                      "--probability 25%",
+                      "--probability 60%",
+                      "--probability 90%")),
+          onLinks(
+                  reach(
+                          FaultType.of("network", "duplicate", Duplicate.class)
+                              .onAllNodes()
+                              .with(PROBABILITY, Duplicate::probability)
+                              .with(CORRELATION, Duplicate::correlation))
+                      .make(
+                          "duplicate packets",
+                          args ->
+                              new Duplicate(
+                                  args.get(PROBABILITY), args.get(CORRELATION), reach(args))))
+              .drill(FaultClass.DUPLICATES),
+          onLinks(
+                  reach(
+                          FaultType.of("network", "reorder", Reorder.class)
+                              .onAllNodes()
+                              .with(PROBABILITY, Reorder::probability)
+                              .with(CORRELATION, Reorder::correlation)
+                              .with(GAP, Reorder::gap))
+                      .make(
+                          "reorder packets",
+                          args ->
+                              new Reorder(
+                                  args.get(PROBABILITY),
+                                  args.get(CORRELATION),
+                                  args.get(GAP),
+                                  reach(args))))
+              .drill(FaultClass.REORDERING),
+          // A packet with a wrong checksum is dropped, so it looks like a loss.
+          onLinks(
+                  reach(
+                          FaultType.of("network", "corrupt", Corrupt.class)
+                              .onAllNodes()
+                              .with(PROBABILITY, Corrupt::probability)
+                              .with(CORRELATION, Corrupt::correlation))
+                      .make(
+                          "corrupt packets",
+                          args ->
+                              new Corrupt(
+                                  args.get(PROBABILITY), args.get(CORRELATION), reach(args))))
+              .drill(FaultClass.LOSS),
+          onLinks(
+                  reach(
+                          FaultType.of("network", "bandwidth", Bandwidth.class)
+                              .onAllNodes()
+                              .with(RATE_LIMIT, Bandwidth::bitsPerSecond))
+                      .make(
+                          "limit link bandwidth",
+                          args -> new Bandwidth(args.get(RATE_LIMIT), reach(args))))
+              .drill(FaultClass.DELAY)
+              .search(
+                  SearchEntry.perRole(
+                      "narrow links", "--rate 100kbit", "--rate 20kbit", "--rate 2kbit")),
+          FaultType.of("network", "heal", Heal.class)
+              .onAllNodes()
+              .atOnce()
+              .make("clear the network faults on nodes", args -> new Heal())
+              .apply(NetworkFaults::heal));
+
+  private NetworkFaults() {}
+
+  private static <F extends NetworkFault> Verb.Builder<F> reach(Verb.Builder<F> builder) {
+    return builder
+        .with(DIRECTION, fault -> fault.reach().direction())
+        .with(PEERS, fault -> fault.reach().peers());
+  }
+
+  private static Reach reach(Arguments args) {
+    return new Reach(args.get(DIRECTION), args.get(PEERS), args.get(CLIENTS));
+  }
+
+  private static <F extends NetworkFault> FaultType<F> onLinks(FaultType<F> type) {
+    return type.preflight(
+            (fault, nodes, choices) ->
+                Choices.dependsOnLeader(fault.reach().peers())
+                    ? Optional.empty()
+                    : LinkChoice.refusal(fault, nodes, choices))
+        .refuse(active -> LinkChoice.refusal(active.fault(), active.nodes(), active.choices()))
+        .apply(NetworkFaults::impair);
+  }
+
+  private static void impair(ActiveFault<? extends NetworkFault> active) {
+    FaultTargets.Links links = LinkChoice.of(active.fault(), active.nodes(), active.choices());
+    active.onEnd(active.targets().impair(active.fault(), links)::mend);
+  }
+
+  /** A fault that also applies to other nodes continues on those. */
+  private static void heal(ActiveFault<Heal> heal) {
+    for (ActiveFault<NetworkFault> fault : heal.active(NetworkFault.class)) {
+      List<NodeId> rest = fault.nodesExcept(heal.nodes());
+      if (rest.isEmpty()) {
+        fault.end();
+      } else if (rest.size() < fault.nodes().size()) {
+        fault.reapply(rest, heal.choices());
+      }
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package dev.skew.system.host;
+
+import dev.skew.kernel.Reason;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.FaultTargets.DiskState;
+import dev.skew.world.fault.FaultTargets.Member;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.NodeFault.Crash;
+import dev.skew.world.fault.NodeFault.Disk;
+import dev.skew.world.fault.NodeFault.Pause;
+import dev.skew.world.fault.NodeFault.Restart;
+import dev.skew.world.fault.NodeFault.Slow;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@code chaos node} commands that affect a process, its CPU or its disk. */
+final class NodeFaults {
+
+  private static final Flag<NodeFault.CrashKind> CRASH_KIND =
+      Flag.choice(
+          "kind",
+          NodeFault.CrashKind.values(),
+          NodeFault.CrashKind::label,
+          NodeFault.CrashKind.POWER,
+          "data left on disk: all writes, synced writes only, or a torn last record");
+  private static final Flag<Duration> DOWN =
+      Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
+  private static final Flag<Double> SLOWNESS =
+      Flag.number("factor", null, "processing time multiplier");
+  private static final Flag<NodeFault.DiskTrouble> TROUBLE =
+      Flag.choice(
+          "fault",
+          NodeFault.DiskTrouble.values(),
+          NodeFault.DiskTrouble::label,
+          null,
+          "failure mode: slow syncs, blocked writes or rejected writes");
+  private static final Flag<Duration> SYNC_LATENCY =
+      Flag.duration("latency", Duration.ZERO, "latency added to each sync, with --fault slow");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("node", "crash", Crash.class)
+              .with(CRASH_KIND, Crash::kind)
+              .make(
+                  "crash nodes; they restart when the fault ends",
+                  args -> new Crash(args.get(CRASH_KIND)))
+              .refuse(NodeFaults::refuseClients)
+              .apply(NodeFaults::crash)
+              .undo(NodeFaults::revive)
+              .drill(FaultClass.CRASH)
+              .search(SearchEntry.perRole("crash", "--kind kill", "--kind power", "--kind torn")),
+          FaultType.of("node", "restart", Restart.class)
+              .atOnce()
+              .with(DOWN, Restart::down)
+              .make("restart nodes", args -> new Restart(args.get(DOWN)))
+              .refuse(NodeFaults::refuseClients)
+              .apply(NodeFaults::restart)
+              .undo(NodeFaults::revive)
+              .drill(FaultClass.CRASH),
+          FaultType.of("node", "pause", Pause.class)
+              .make("pause nodes (SIGSTOP)", args -> new Pause())
+              .refuse(NodeFaults::refuseClients)
+              .apply(active -> active.nodes().forEach(active.targets()::pause))
+              .undo(NodeFaults::resume)
+              .drill(FaultClass.PAUSE, FaultClass.SLOW_NODE)
+              .search(SearchEntry.perRole("pause", "")),
+          FaultType.of("node", "slow", Slow.class)
+              .with(SLOWNESS, Slow::factor)
+              .make("slow down CPUs", args -> new Slow(args.get(SLOWNESS)))
+              .refuse(NodeFaults::refuseClients)
+              .reconcile(NodeFaults::slow)
+              .drill(FaultClass.SLOW_NODE)
+              .search(
+                  SearchEntry.perRole(
+                      "slow processor",
+                      "--factor 10",
+                      "--factor 100",
+                      "--factor 1000",
+                      "--factor 10000")),
+          FaultType.of("node", "disk", Disk.class)
+              .with(TROUBLE, Disk::trouble)
+              .with(SYNC_LATENCY, Disk::latency)
+              .make(
+                  "inject a disk fault",
+                  args -> new Disk(args.get(TROUBLE), args.get(SYNC_LATENCY)))
+              .refuse(active -> refuseClients(active).or(() -> refuseDiskless(active)))
+              .reconcile(NodeFaults::disk)
+              .drill(FaultClass.DISK)
+              .search(
+                  SearchEntry.perRole(
+                          "slow disk",
+                          "--latency 50ms",
+                          "--latency 250ms",
+                          "--latency 1s",
+                          "--latency 3s")
+                      .withFlags("--fault slow"),
+                  SearchEntry.perRole("full disk", "").withFlags("--fault full")));
+
+  private NodeFaults() {}
+
+  private static Optional<Reason> refuseClients(ActiveFault<?> active) {
+    return active.targets().withRole(Member.CLIENT).stream()
+        .map(Member::id)
+        .filter(active.nodes()::contains)
+        .findFirst()
+        .map(Refusal.CLIENT_WITHOUT_HOST::with);
+  }
+
+  private static Optional<Reason> refuseDiskless(ActiveFault<Disk> active) {
+    return active.nodes().stream().anyMatch(active.targets()::keepsOnDisk)
+        ? Optional.empty()
+        : Optional.of(Refusal.NO_DISK.with(active.nodes().get(0)));
+  }
+
+  private static void crash(ActiveFault<Crash> active) {
+    for (NodeId node : active.nodes()) {
+      if (active.targets().isUp(node)) {
+        active.targets().crash(node, active.fault().kind());
+      }
+    }
+  }
+
+  /** Starting a node that is down releases it from the faults that hold it down. */
+  private static void restart(ActiveFault<Restart> active) {
+    FaultTargets targets = active.targets();
+    List<NodeId> running = active.nodes().stream().filter(targets::isUp).toList();
+    List<NodeId> down = active.nodesExcept(running);
+    active.active(NodeFault.class).stream()
+        .filter(each -> each.fault().holdsDown())
+        .forEach(each -> each.release(down));
+    down.forEach(targets::restart);
+    running.forEach(node -> targets.crash(node, NodeFault.CrashKind.KILL));
+    if (!running.isEmpty()) {
+      active.keep(running, Duration.ofNanos(Math.max(1, active.fault().down().toNanos())));
+    }
+  }
+
+  private static void revive(ActiveFault<?> ended) {
+    ended.nodes().forEach(ended::restartUnlessHeld);
+  }
+
+  private static void resume(ActiveFault<Pause> ended) {
+    for (NodeId node : ended.nodes()) {
+      if (ended.activeOn(node, Pause.class).isEmpty()) {
+        ended.targets().resume(node);
+      }
+    }
+  }
+
+  private static void slow(ActiveFault<Slow> active) {
+    for (NodeId node : active.nodes()) {
+      double factor = 1;
+      for (Slow slow : active.activeOn(node, Slow.class)) {
+        factor *= slow.factor();
+      }
+      active.targets().slow(node, factor);
+    }
+  }
+
+  private static void disk(ActiveFault<Disk> active) {
+    for (NodeId node : active.nodes()) {
+      DiskState state = DiskState.SOUND;
+      for (Disk disk : active.activeOn(node, Disk.class)) {
+        state =
+            new DiskState(
+                state.syncLatency().plus(disk.latency()),
+                state.stalled() || disk.trouble() == NodeFault.DiskTrouble.STALL,
+                state.full() || disk.trouble() == NodeFault.DiskTrouble.FULL);
+      }
+      active.targets().disk(node, state);
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package dev.skew.system.host;
+
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.TimeFault.Drift;
+import dev.skew.world.fault.TimeFault.Jump;
+import dev.skew.world.fault.TimeFault.Leap;
+import dev.skew.world.fault.TimeFault.Ntp;
+import dev.skew.world.fault.TimeFault.NtpState;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+
+/** The {@code chaos time} commands. */
+final class TimeFaults {
+
+  private static final Flag<Double> DRIFT =
+      Flag.rate("rate", "drift rate, such as +50ms/min or 200ppm");
+  private static final Flag<Duration> STEP =
+      Flag.signedDuration("by", null, "step size, such as +30s or -5m");
+  private static final Flag<TimeFault.LeapMode> LEAP_MODE =
+      Flag.choice(
+          "mode",
+          TimeFault.LeapMode.values(),
+          TimeFault.LeapMode::label,
+          TimeFault.LeapMode.REPEAT,
+          "leap second handling");
+  private static final Flag<TimeFault.NtpState> NTP_STATE =
+      Flag.choice(
+          "state",
+          TimeFault.NtpState.values(),
+          TimeFault.NtpState::label,
+          null,
+          "stop the daemon, start it, step the clock now, or use a wrong time source");
+  private static final Flag<Duration> NTP_ERROR =
+      Flag.signedDuration("error", Duration.ZERO, "offset of the time source, with --state wrong");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("time", "drift", Drift.class)
+              .with(DRIFT, Drift::ppm)
+              .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT)))
+              .reconcile(TimeFaults::drift)
+              .drill(FaultClass.CLOCK)
+              .search(
+                  SearchEntry.perRole(
+                      "clock drift",
+                      "--rate +1000ppm",
+                      "--rate +100000ppm",
+                      "--rate +500000ppm",
+                      "--rate -500000ppm")),
+          FaultType.of("time", "jump", Jump.class)
+              .active(Verb.Lifetime.IF_TIMED)
+              .with(STEP, Jump::by)
+              .make(
+                  "step clocks; with --duration, step them back afterward",
+                  args -> new Jump(args.get(STEP)))
+              .apply(active -> jump(active, active.fault().by()))
+              .undo(active -> jump(active, active.fault().by().negated()))
+              .drill(FaultClass.CLOCK)
+              .search(SearchEntry.perRole("clock jump", "--by +1s", "--by +5m", "--by -5m")),
+          FaultType.of("time", "leap", Leap.class)
+              .atOnce()
+              .with(LEAP_MODE, Leap::mode)
+              .make("insert a leap second", args -> new Leap(args.get(LEAP_MODE)))
+              .apply(TimeFaults::leap)
+              .drill(FaultClass.CLOCK),
+          FaultType.of("time", "ntp", Ntp.class)
+              .with(NTP_STATE, Ntp::state)
+              .with(NTP_ERROR, Ntp::error)
+              .make(
+                  "control the NTP daemon",
+                  args -> new Ntp(args.get(NTP_STATE), args.get(NTP_ERROR)))
+              .atOnceIf(fault -> fault.state() == NtpState.SYNC)
+              .reconcile(TimeFaults::ntp)
+              .drill(FaultClass.CLOCK)
+              .drillIf(fault -> fault.state() == NtpState.ON || fault.state() == NtpState.SYNC));
+
+  private TimeFaults() {}
+
+  private static void drift(ActiveFault<Drift> active) {
+    for (NodeId node : active.nodes()) {
+      double ppm = 0;
+      for (Drift drift : active.activeOn(node, Drift.class)) {
+        ppm += drift.ppm();
+      }
+      active.targets().drift(node, ppm);
+    }
+  }
+
+  private static void jump(ActiveFault<Jump> active, Duration by) {
+    active.nodes().forEach(node -> active.targets().jump(node, by));
+  }
+
+  private static void leap(ActiveFault<Leap> active) {
+    active.nodes().forEach(node -> active.targets().leap(node, active.fault().mode()));
+  }
+
+  private static void ntp(ActiveFault<Ntp> active) {
+    for (NodeId node : active.nodes()) {
+      if (active.fault().state() == NtpState.SYNC) {
+        active.targets().syncClock(node);
+      } else {
+        active.targets().ntp(node, condition(active.activeOn(node, Ntp.class)));
+      }
+    }
+  }
+
+  /** The last fault that concerns the daemon counts, and the last that concerns its server. */
+  private static FaultTargets.NtpCondition condition(List<Ntp> faults) {
+    boolean reachable = true;
+    Duration error = Duration.ZERO;
+    for (Ntp ntp : faults) {
+      if (ntp.state() == NtpState.WRONG) {
+        error = ntp.error();
+      } else {
+        reachable = ntp.state() == NtpState.ON;
+      }
+    }
+    return new FaultTargets.NtpCondition(reachable, error);
+  }
+}

@@ -1,0 +1,149 @@
+package dev.skew.system.mysql;
+
+import dev.skew.kernel.Checks;
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ReplicationSettings;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.world.check.CheckOptions;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.replica.MysqlNode;
+import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.replica.ReplicaSettings;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Endpoints;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The MySQL servers of one run. The first starts as the primary, the others as its replicas. */
+final class MysqlDeployment extends Deployment {
+
+  private final ReplicationObservation servers;
+
+  MysqlDeployment(MysqlSystem system, Cluster cluster) {
+    super(system, cluster);
+    servers = new ReplicationObservation(members(), cluster);
+    servers.listenTo(cluster.trace());
+  }
+
+  ReplicationObservation servers() {
+    return servers;
+  }
+
+  /** After the services. */
+  @Override
+  public int installOrder() {
+    return 50;
+  }
+
+  @Override
+  public ServerSoftware install(Topology.Node node) {
+    NodeId id = node.id();
+    NodeId primary = members().get(0);
+    MysqlNode first =
+        new MysqlNode(
+            members(),
+            id,
+            id.equals(primary) ? null : primary,
+            settings(cluster.scenario().machinery().replication()),
+            cluster.clocks().of(id),
+            cluster.seed().fork("mysql", id.name()).random());
+    return new MysqlSoftware(image -> cluster.newDisk(id, image), first);
+  }
+
+  private static ReplicaSettings settings(ReplicationSettings scenario) {
+    return new ReplicaSettings(
+        LinkProfiles.latency(scenario.applyTime()),
+        scenario.throttle().toNanos(),
+        new ReplicaSettings.Log(scenario.retention().toNanos(), scenario.fileBytes()),
+        new ReplicaSettings.Connection(
+            scenario.heartbeat().toNanos(),
+            scenario.netTimeout().toNanos(),
+            scenario.connectRetry().toNanos()),
+        scenario.autoPosition(),
+        scenario.takeoverTimeout().toNanos());
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    return new MysqlExporter(host.handle(), clock, new HeartbeatTable(cluster, servers)::read);
+  }
+
+  @Override
+  public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
+    return InHouseExporter.of(
+        host.handle(),
+        MysqlServer.class,
+        (page, server) ->
+            MysqlExporter.collectLag(page, server.node().status(clock.virtualNanos())));
+  }
+
+  @Override
+  public boolean hasSidecarExporter() {
+    return true;
+  }
+
+  @Override
+  public Endpoints endpoints(Topology.Node client, Endpoints configured) {
+    return new ReplicaEndpoints(client, cluster, servers);
+  }
+
+  @Override
+  public Optional<Checks> checks() {
+    return Optional.of(new Checks(CheckOptions.forReplicas(), servers));
+  }
+
+  @Override
+  public HealthCheck health() {
+    return servers;
+  }
+
+  @Override
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    return type instanceof Measure measure
+        ? new ReplicaMeters(servers, context.verdicts(), context.exactSamples()).of(measure)
+        : null;
+  }
+
+  @Override
+  public List<MeasureType> reportedMeasures() {
+    return List.of(
+        Measure.REPLICA_LAG_MAX,
+        Measure.TRANSACTIONS_LOST,
+        Measure.DIVERGED_REPLICAS,
+        Measure.REPLICAS_BROKEN);
+  }
+
+  @Override
+  public void narrate(TimelineSink timeline) {
+    cluster
+        .trace()
+        .on(
+            ReplicaEvent.class,
+            (atNanos, event) ->
+                ReplicaSentences.of(event)
+                    .ifPresent(line -> timeline.add(atNanos, line.level(), line.text())));
+  }
+
+  @Override
+  public void compact() {
+    if (servers.isCompactionDue()) {
+      servers.compact(
+          members().stream()
+              .map(member -> ((MysqlSoftware) cluster.software(member)).node())
+              .toList(),
+          cluster.scenario().machinery().retention().replicatedTransactions());
+    }
+  }
+}

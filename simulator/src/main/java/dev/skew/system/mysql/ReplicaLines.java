@@ -1,0 +1,71 @@
+package dev.skew.system.mysql;
+
+import dev.skew.observe.log.LogLine;
+import dev.skew.observe.log.LogLine.Level;
+import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.replica.SqlError;
+import java.util.Optional;
+
+/** What MySQL servers write to their error log; transactions are in the binary log. */
+public final class ReplicaLines {
+
+  private ReplicaLines() {}
+
+  public static Optional<LogLine> of(ReplicaEvent event) {
+    if (event instanceof ReplicaEvent.ThreadStarted started) {
+      return info(event, "replica " + started.thread().label() + " thread started");
+    }
+    if (event instanceof ReplicaEvent.ThreadStopped stopped) {
+      return stopped(stopped);
+    }
+    if (event instanceof ReplicaEvent.DiskFull) {
+      String what = "disk is full writing the binary log; waiting for free space, retrying in 60 s";
+      return line(event, Level.ERROR, what);
+    }
+    if (event instanceof ReplicaEvent.CopyRefused refused) {
+      return line(event, Level.ERROR, "no space left to clone " + refused.donor());
+    }
+    if (event instanceof ReplicaEvent.SourceLost lost) {
+      String what = "lost connection to source " + lost.source() + ", reconnecting";
+      return line(event, Level.ERROR, what);
+    }
+    if (event instanceof ReplicaEvent.TakeoverFailed failed) {
+      return line(event, Level.ERROR, "switchover aborted: " + failed.reason());
+    }
+    if (event instanceof ReplicaEvent.Promoted promoted) {
+      return info(event, "promoted to source with executed GTID set " + promoted.executed());
+    }
+    if (event instanceof ReplicaEvent.Followed followed) {
+      return info(event, "replication source changed to " + followed.source());
+    }
+    if (event instanceof ReplicaEvent.Left) {
+      return info(event, "replication source removed");
+    }
+    if (event instanceof ReplicaEvent.ReadOnlySet set) {
+      return info(event, "super_read_only is " + (set.isOn() ? "on" : "off"));
+    }
+    if (event instanceof ReplicaEvent.LogPurged purged) {
+      return info(event, "purged binary logs containing " + purged.purged());
+    }
+    if (event instanceof ReplicaEvent.Rebuilt rebuilt) {
+      return info(event, "cloned from " + rebuilt.source());
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<LogLine> stopped(ReplicaEvent.ThreadStopped event) {
+    SqlError error = event.error();
+    String what = "replica " + event.thread().label() + " thread stopped";
+    return error.code() == 0
+        ? info(event, what)
+        : line(event, Level.ERROR, what + ", error " + error.code() + ": " + error.text());
+  }
+
+  private static Optional<LogLine> info(ReplicaEvent event, String message) {
+    return line(event, Level.INFO, message);
+  }
+
+  private static Optional<LogLine> line(ReplicaEvent event, Level level, String message) {
+    return Optional.of(new LogLine(event.node(), level, "mysqld", message, event));
+  }
+}

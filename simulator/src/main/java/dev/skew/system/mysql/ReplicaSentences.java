@@ -1,0 +1,66 @@
+package dev.skew.system.mysql;
+
+import dev.skew.rehearse.simulation.Report.Level;
+import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.replica.ReplicaThread;
+import dev.skew.world.replica.SqlError;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Says in a line each what a person should read of replication. */
+public final class ReplicaSentences {
+
+  /** A line and how it is to be taken. */
+  public record Line(Level level, String text) {}
+
+  private ReplicaSentences() {}
+
+  /** The line for an event; empty for what comes thousandfold. */
+  public static Optional<Line> of(ReplicaEvent event) {
+    String node = event.node().name();
+    if (event instanceof ReplicaEvent.ThreadStopped stopped) {
+      return Optional.of(stopped(node, stopped.thread(), stopped.error()));
+    }
+    if (event instanceof ReplicaEvent.Promoted promoted) {
+      String how = promoted.isForced() ? " force-promoted to primary" : " promoted to primary";
+      String what = promoted.executed().toString();
+      return note(node + how + "; executed GTID set: " + (what.isEmpty() ? "empty" : what));
+    }
+    if (event instanceof ReplicaEvent.Followed followed) {
+      return note(node + " replicates from " + followed.source());
+    }
+    if (event instanceof ReplicaEvent.ReadOnlySet set) {
+      return note(node + (set.isOn() ? " is read-only (super_read_only)" : " is writable"));
+    }
+    if (event instanceof ReplicaEvent.TakeoverFailed failed) {
+      return note(node + " was not promoted: " + failed.reason());
+    }
+    if (event instanceof ReplicaEvent.DiskFull) {
+      return note(node + " has no disk space for its binary log; commits are blocked");
+    }
+    if (event instanceof ReplicaEvent.CopyRefused refused) {
+      return note(node + " has no disk space to clone " + refused.donor() + "; retrying");
+    }
+    if (event instanceof ReplicaEvent.SourceLost lost) {
+      return note(node + " lost the connection to source " + lost.source() + "; reconnecting");
+    }
+    if (event instanceof ReplicaEvent.Left) {
+      return note(node + " is no longer a replica");
+    }
+    if (event instanceof ReplicaEvent.Rebuilt rebuilt) {
+      return Optional.of(new Line(Level.HEAL, node + " rebuilt from " + rebuilt.source()));
+    }
+    return Optional.empty();
+  }
+
+  private static Line stopped(String node, ReplicaThread thread, SqlError error) {
+    String what = node + ": " + thread.label().toUpperCase(Locale.ROOT) + " thread stopped";
+    return error.code() == 0
+        ? new Line(Level.NOTE, what)
+        : new Line(Level.FAULT, what + ", error " + error.code() + ": " + error.text());
+  }
+
+  private static Optional<Line> note(String text) {
+    return Optional.of(new Line(Level.NOTE, text));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.skew.system.mysql;
+
+import dev.skew.rehearse.scenario.Distribution;
+import dev.skew.rehearse.scenario.DistributionTable;
+import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.ObjectShape;
+import dev.skew.rehearse.scenario.ReplicationSettings;
+import dev.skew.rehearse.scenario.Scalars;
+import dev.skew.rehearse.scenario.Shape;
+import dev.skew.rehearse.scenario.Values;
+import java.time.Duration;
+
+/** The fields of {@code replication}. */
+public final class ReplicationTable {
+
+  private static final Shape<Duration> TIMER =
+      Scalars.duration(Duration.ofMillis(1), Duration.ofDays(1));
+
+  private static final Field<ReplicationSettings, Distribution> APPLY_TIME =
+      Field.of(
+          "applyTime",
+          DistributionTable.DISTRIBUTION,
+          ReplicationSettings::applyTime,
+          "Time to apply a transaction on a replica, excluding log sync.");
+  private static final Field<ReplicationSettings, Duration> THROTTLE =
+      Field.of(
+          "throttle",
+          Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
+          ReplicationSettings::throttle,
+          "Replication delay (SOURCE_DELAY).");
+  private static final Field<ReplicationSettings, Duration> RETENTION =
+      Field.of(
+          "retention",
+          Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(365)),
+          ReplicationSettings::retention,
+          "Binary log retention, enforced at rotation (binlog_expire_logs_seconds).");
+  private static final Field<ReplicationSettings, Long> FILE_SIZE =
+      Field.of(
+          "fileSize",
+          Scalars.size(4_096, 1L << 30),
+          ReplicationSettings::fileBytes,
+          "Binary log rotation size (max_binlog_size).");
+  private static final Field<ReplicationSettings, Boolean> AUTO_POSITION =
+      Field.of(
+          "autoPosition",
+          Scalars.BOOLEAN,
+          ReplicationSettings::autoPosition,
+          "Use GTID auto-positioning instead of file and position.");
+  private static final Field<ReplicationSettings, Duration> HEARTBEAT =
+      Field.of(
+          "heartbeat",
+          TIMER,
+          ReplicationSettings::heartbeat,
+          "Heartbeat interval of an idle source (SOURCE_HEARTBEAT_PERIOD).");
+  private static final Field<ReplicationSettings, Duration> NET_TIMEOUT =
+      Field.of(
+          "netTimeout",
+          TIMER,
+          ReplicationSettings::netTimeout,
+          "Idle time before a replica reconnects (replica_net_timeout).");
+  private static final Field<ReplicationSettings, Duration> CONNECT_RETRY =
+      Field.of(
+          "connectRetry",
+          TIMER,
+          ReplicationSettings::connectRetry,
+          "Interval between connection attempts (SOURCE_CONNECT_RETRY).");
+  private static final Field<ReplicationSettings, Duration> TAKEOVER_TIMEOUT =
+      Field.of(
+          "takeoverTimeout",
+          TIMER,
+          ReplicationSettings::takeoverTimeout,
+          "Timeout for each wait in a promotion, after which it rolls back"
+              + " (dba.gtidWaitTimeout).");
+
+  public static final ObjectShape<ReplicationSettings> REPLICATION =
+      ObjectShape.of(
+              "replication",
+              ReplicationSettings.DEFAULT,
+              "MySQL replication. The first server starts as the primary.")
+          .with(APPLY_TIME)
+          .with(THROTTLE)
+          .with(RETENTION)
+          .with(FILE_SIZE)
+          .with(AUTO_POSITION)
+          .with(HEARTBEAT)
+          .with(NET_TIMEOUT)
+          .with(CONNECT_RETRY)
+          .with(TAKEOVER_TIMEOUT)
+          .check(ReplicationTable::checkHeartbeat, HEARTBEAT, NET_TIMEOUT)
+          .make(ReplicationTable::settings);
+
+  private ReplicationTable() {}
+
+  private static void checkHeartbeat(Values values) {
+    if (values.get(HEARTBEAT).compareTo(values.get(NET_TIMEOUT)) >= 0) {
+      values.reject(
+          HEARTBEAT,
+          "must be shorter than netTimeout, "
+              + NET_TIMEOUT.shape().write(values.get(NET_TIMEOUT))
+              + "; MySQL defaults to half of it");
+    }
+  }
+
+  private static ReplicationSettings settings(Values values) {
+    return new ReplicationSettings(
+        values.get(APPLY_TIME),
+        values.get(THROTTLE),
+        values.get(RETENTION),
+        values.get(FILE_SIZE),
+        values.get(AUTO_POSITION),
+        values.get(HEARTBEAT),
+        values.get(NET_TIMEOUT),
+        values.get(CONNECT_RETRY),
+        values.get(TAKEOVER_TIMEOUT));
+  }
+}

@@ -1,0 +1,247 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.scenario.CallGraph.Breaker;
+import dev.skew.rehearse.scenario.CallGraph.Budget;
+import dev.skew.rehearse.scenario.CallGraph.Cache;
+import dev.skew.rehearse.scenario.CallGraph.CacheMode;
+import dev.skew.rehearse.scenario.CallGraph.Call;
+import dev.skew.rehearse.scenario.CallGraph.Retry;
+import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.ObjectShape;
+import dev.skew.rehearse.scenario.Scalars;
+import dev.skew.rehearse.scenario.Shape;
+import dev.skew.rehearse.scenario.Shapes;
+import dev.skew.rehearse.scenario.Values;
+import java.time.Duration;
+
+/** The fields of an edge of {@code services}: how one service calls another. */
+final class CallTable {
+
+  private static final Shape<Duration> TIME =
+      Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
+
+  private static final Field<Retry, Integer> ATTEMPTS =
+      Field.of(
+          "attempts", Scalars.count(0, 100), Retry::attempts, "Retries after the first attempt.");
+  private static final Field<Retry, Duration> BASE =
+      Field.of(
+          "base",
+          Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
+          Retry::base,
+          "Maximum backoff before the first retry. Doubles with each retry.");
+  private static final Field<Retry, Duration> CAP =
+      Field.of(
+          "cap",
+          Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
+          Retry::cap,
+          "Upper limit of the backoff.");
+  private static final Field<Retry, Boolean> JITTER =
+      Field.of(
+          "jitter",
+          Scalars.BOOLEAN,
+          Retry::jitter,
+          "Randomize each backoff between zero and its maximum (full jitter).");
+  private static final ObjectShape<Retry> RETRY =
+      ObjectShape.of("retry", Retry.DEFAULT, "Retry policy with exponential backoff.")
+          .with(ATTEMPTS)
+          .with(BASE)
+          .with(CAP)
+          .with(JITTER)
+          .check(CallTable::checkCap, BASE, CAP)
+          .make(
+              values ->
+                  new Retry(
+                      values.get(ATTEMPTS), values.get(BASE), values.get(CAP), values.get(JITTER)));
+
+  private static final Field<Budget, Boolean> BUDGET_ENABLED =
+      Field.of("enabled", Scalars.BOOLEAN, Budget::enabled, "Enable the retry budget.");
+  private static final Field<Budget, Double> BUDGET_SHARE =
+      Field.of(
+          "share", Scalars.SHARE, Budget::share, "Retries allowed, as a percentage of requests.");
+  private static final Field<Budget, Double> BUDGET_MINIMUM =
+      Field.of(
+          "minPerSecond",
+          Scalars.number(0, 100_000),
+          Budget::minPerSecond,
+          "Retries per second allowed per instance regardless of request rate.");
+  private static final Field<Budget, Duration> BUDGET_TTL =
+      Field.of(
+          "ttl",
+          Scalars.duration(Duration.ofSeconds(1), Duration.ofSeconds(60)),
+          Budget::ttl,
+          "Time a request counts toward the budget.");
+  private static final ObjectShape<Budget> BUDGET =
+      ObjectShape.of(
+              "retry-budget", Budget.DEFAULT, "Retry budget, modeled on Finagle's RetryBudget.")
+          .with(BUDGET_ENABLED)
+          .with(BUDGET_SHARE)
+          .with(BUDGET_MINIMUM)
+          .with(BUDGET_TTL)
+          .make(
+              values ->
+                  new Budget(
+                      values.get(BUDGET_ENABLED),
+                      values.get(BUDGET_SHARE),
+                      values.get(BUDGET_MINIMUM),
+                      values.get(BUDGET_TTL)));
+
+  private static final Field<Breaker, Boolean> BREAKER_ENABLED =
+      Field.of("enabled", Scalars.BOOLEAN, Breaker::enabled, "Enable the circuit breaker.");
+  private static final Field<Breaker, Integer> WINDOW =
+      Field.of(
+          "window", Scalars.count(1, 100_000), Breaker::window, "Sliding window size, in calls.");
+  private static final Field<Breaker, Integer> MINIMUM_CALLS =
+      Field.of(
+          "minimumCalls",
+          Scalars.count(1, 100_000),
+          Breaker::minimumCalls,
+          "Minimum number of calls before the failure rate is evaluated.");
+  private static final Field<Breaker, Double> FAILURES =
+      Field.of(
+          "failures", Scalars.SHARE, Breaker::failures, "Failure rate at which the breaker opens.");
+  private static final Field<Breaker, Duration> OPEN =
+      Field.of("open", TIME, Breaker::open, "Time the breaker stays open.");
+  private static final Field<Breaker, Integer> TRIALS =
+      Field.of(
+          "trials",
+          Scalars.count(1, 10_000),
+          Breaker::trials,
+          "Calls permitted in the half-open state.");
+  private static final ObjectShape<Breaker> BREAKER =
+      ObjectShape.of(
+              "circuit-breaker",
+              Breaker.DEFAULT,
+              "Count-based circuit breaker, modeled on resilience4j.")
+          .with(BREAKER_ENABLED)
+          .with(WINDOW)
+          .with(MINIMUM_CALLS)
+          .with(FAILURES)
+          .with(OPEN)
+          .with(TRIALS)
+          .check(CallTable::checkFailures, FAILURES)
+          .make(
+              values ->
+                  new Breaker(
+                      values.get(BREAKER_ENABLED),
+                      values.get(WINDOW),
+                      values.get(MINIMUM_CALLS),
+                      values.get(FAILURES),
+                      values.get(OPEN),
+                      values.get(TRIALS)));
+
+  private static final Field<Cache, CacheMode> MODE =
+      Field.of(
+          "mode",
+          Shapes.choice(CacheMode.values()),
+          Cache::mode,
+          "`on` serves unexpired entries; `stale` also serves expired ones.");
+  private static final Field<Cache, Duration> TTL =
+      Field.of("ttl", TIME, Cache::ttl, "Time to live of an entry.");
+  private static final Field<Cache, Integer> CAPACITY =
+      Field.of(
+          "capacity", Scalars.count(1, 1_000_000), Cache::capacity, "Maximum number of entries.");
+  private static final Field<Cache, Boolean> DELETE_ON_ERROR =
+      Field.of(
+          "deleteOnError",
+          Scalars.BOOLEAN,
+          Cache::deleteOnError,
+          "Invalidate the entry when a read fails.");
+  private static final ObjectShape<Cache> CACHE =
+      ObjectShape.of("cache", Cache.DEFAULT, "Read cache in each instance of the caller.")
+          .with(MODE)
+          .with(TTL)
+          .with(CAPACITY)
+          .with(DELETE_ON_ERROR)
+          .make(
+              values ->
+                  new Cache(
+                      values.get(MODE),
+                      values.get(TTL),
+                      values.get(CAPACITY),
+                      values.get(DELETE_ON_ERROR)));
+
+  static final Field<Call, String> FROM =
+      Field.required("from", Scalars.name("a service name"), Call::from, "Calling service.");
+  static final Field<Call, String> TO =
+      Field.required("to", Scalars.name("a service name"), Call::to, "Called service.");
+  private static final Field<Call, Double> SHARE =
+      Field.of(
+          "share",
+          Scalars.SHARE,
+          Call::share,
+          "Percentage of the caller's requests that make this call.");
+  private static final Field<Call, Boolean> OPTIONAL =
+      Field.of(
+          "optional",
+          Scalars.BOOLEAN,
+          Call::optional,
+          "Let the request succeed even if this call fails.");
+  private static final Field<Call, Duration> TIMEOUT =
+      Field.of("timeout", TIME, Call::timeout, "Timeout per attempt.");
+  private static final Field<Call, Integer> CONCURRENCY =
+      Field.of(
+          "concurrency",
+          Scalars.count(0, 100_000),
+          Call::concurrency,
+          "Maximum in-flight calls per instance (bulkhead); 0 for no limit.");
+  private static final Field<Call, Retry> RETRY_OF =
+      Field.of("retry", RETRY, Call::retry, "Retry policy.");
+  private static final Field<Call, Budget> BUDGET_OF =
+      Field.of("budget", BUDGET, Call::budget, "Retry budget.");
+  private static final Field<Call, Breaker> BREAKER_OF =
+      Field.of("breaker", BREAKER, Call::breaker, "Circuit breaker.");
+  private static final Field<Call, Cache> CACHE_OF =
+      Field.of("cache", CACHE, Call::cache, "Caller-side read cache.");
+
+  /** What all edges share: an edge without its ends. */
+  static final ObjectShape<Call> STANDARD =
+      guards(ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."))
+          .make(values -> call(values, "", ""));
+
+  static final ObjectShape<Call> EDGE =
+      guards(
+              ObjectShape.of("edge", Call.DEFAULT, "A dependency between two services.")
+                  .with(FROM)
+                  .with(TO))
+          .make(values -> call(values, values.get(FROM), values.get(TO)));
+
+  private CallTable() {}
+
+  private static ObjectShape.Builder<Call> guards(ObjectShape.Builder<Call> builder) {
+    return builder
+        .with(SHARE)
+        .with(OPTIONAL)
+        .with(TIMEOUT)
+        .with(CONCURRENCY)
+        .with(RETRY_OF)
+        .with(BUDGET_OF)
+        .with(BREAKER_OF)
+        .with(CACHE_OF);
+  }
+
+  private static Call call(Values values, String from, String to) {
+    return new Call(
+        from,
+        to,
+        values.get(SHARE),
+        values.get(OPTIONAL),
+        values.get(TIMEOUT),
+        values.get(CONCURRENCY),
+        values.get(RETRY_OF),
+        values.get(BUDGET_OF),
+        values.get(BREAKER_OF),
+        values.get(CACHE_OF));
+  }
+
+  private static void checkCap(Values values) {
+    if (values.get(CAP).compareTo(values.get(BASE)) < 0) {
+      values.reject(CAP, "must not be shorter than base, " + BASE.shape().write(values.get(BASE)));
+    }
+  }
+
+  private static void checkFailures(Values values) {
+    if (values.get(FAILURES) == 0) {
+      values.reject(FAILURES, "must be above 0%, or the breaker would always be open");
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package dev.skew.system.service;
+
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.cluster.ClientProtocol;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.network.Latency;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.service.ServiceEvent;
+import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.History;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The services of one run. */
+final class ServiceDeployment extends Deployment {
+
+  private final ServiceGraph graph;
+  private final ServiceObservation services;
+  private final ClientProtocol protocol = new ServiceProtocol();
+  private final List<UnaryOperator<ServiceGraph>> changes = new ArrayList<>();
+
+  ServiceDeployment(ServiceSystem system, Cluster cluster) {
+    super(system, cluster);
+    graph = ServicePlan.graph(cluster.scenario());
+    services = new ServiceObservation(graph, cluster);
+  }
+
+  /** Changes the call graph, on top of earlier changes, and returns what reverts that. */
+  Runnable change(UnaryOperator<ServiceGraph> change) {
+    changes.add(change);
+    configure();
+    return () -> {
+      changes.remove(change);
+      configure();
+    };
+  }
+
+  private void configure() {
+    ServiceGraph changed = graph;
+    for (UnaryOperator<ServiceGraph> change : changes) {
+      changed = change.apply(changed);
+    }
+    changed = changed.withCordoned(cluster.cordoned());
+    for (NodeId node : members()) {
+      ((ServiceSoftware) cluster.software(node)).configure(changed, cluster.isUp(node));
+    }
+  }
+
+  @Override
+  public void onMitigations(List<Mitigation.InForce> active) {
+    configure();
+  }
+
+  /** Its disk takes time only when something is wrong with it. */
+  @Override
+  public ServerSoftware install(Topology.Node node) {
+    NodeId id = node.id();
+    Latency none = Latency.constant(Duration.ZERO);
+    return new ServiceSoftware(
+        id,
+        graph,
+        image -> cluster.newDisk(id, none, none, image),
+        cluster.seed().fork("service", id.name()));
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    return new ServiceExporter(host.handle(), clock);
+  }
+
+  @Override
+  public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
+    ServicePage own = new ServicePage();
+    return InHouseExporter.of(
+        host.handle(), ServiceServer.class, (page, server) -> own.collect(page, server.node()));
+  }
+
+  @Override
+  public ClientProtocol protocol() {
+    return protocol;
+  }
+
+  @Override
+  public List<NodeId> entryPoints() {
+    return graph.instancesOf(graph.entry());
+  }
+
+  @Override
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    History history = cluster.history(system().target().orElseThrow().name());
+    return type instanceof Measure measure
+        ? new ServiceMeters(
+                services, context.exactSamples(), () -> context.scope().trackRequests(history))
+            .of(measure)
+        : null;
+  }
+
+  @Override
+  public List<MeasureType> reportedMeasures() {
+    return List.of(
+        Measure.REQUEST_SUCCESS,
+        Measure.CRITICAL_SUCCESS,
+        Measure.REQUEST_P50,
+        Measure.REQUEST_P99,
+        Measure.GOODPUT,
+        Measure.RETRY_AMPLIFICATION,
+        Measure.ATTEMPT_SUCCESS,
+        Measure.WASTED_WORK,
+        Measure.BREAKER_OPEN_TIME,
+        Measure.DUPLICATE_EFFECTS,
+        Measure.STORM_TIME);
+  }
+
+  @Override
+  public void narrate(TimelineSink timeline) {
+    ServiceTimeline lines = new ServiceTimeline();
+    cluster
+        .trace()
+        .listen(
+            (atNanos, event) ->
+                lines
+                    .of((ServiceEvent) event)
+                    .ifPresent(line -> timeline.add(atNanos, Report.Level.NOTE, line)),
+            ServiceTimeline.SUBJECTS);
+  }
+}

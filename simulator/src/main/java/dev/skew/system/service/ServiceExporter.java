@@ -1,0 +1,186 @@
+package dev.skew.system.service;
+
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.exporter.Page;
+import dev.skew.observe.exporter.ProcessMetrics;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.service.CallCounters;
+import dev.skew.world.service.CallCounters.Counter;
+import dev.skew.world.service.CircuitBreaker;
+import dev.skew.world.service.Dependency;
+import dev.skew.world.service.ServiceNode;
+import dev.skew.world.service.Status;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * An instance of a service: its server as OpenTelemetry names it, its calls as Envoy counts them
+ * and its breakers as resilience4j does through Micrometer.
+ */
+public final class ServiceExporter implements Exporter {
+
+  static final Metric SERVER_DURATION =
+      Metric.histogram(
+          "http_server_request_duration_seconds",
+          "Duration of server requests, from arrival to response.");
+  static final Metric SERVER_ACTIVE =
+      Metric.gauge("http_server_active_requests", "Number of requests in progress or queued.");
+
+  static final Metric ATTEMPTS =
+      Metric.counter(
+          "envoy_cluster_upstream_rq_total",
+          "Total number of upstream requests, including retries.");
+  static final Metric RETRIES =
+      Metric.counter("envoy_cluster_upstream_rq_retry", "Total number of retries.");
+  static final Metric RETRY_SUCCESS =
+      Metric.counter(
+          "envoy_cluster_upstream_rq_retry_success", "Total number of successful retries.");
+  static final Metric RETRY_OVERFLOW =
+      Metric.counter(
+          "envoy_cluster_upstream_rq_retry_overflow",
+          "Total number of retries rejected by the retry budget.");
+  static final Metric RETRY_LIMIT =
+      Metric.counter(
+          "envoy_cluster_upstream_rq_retry_limit_exceeded",
+          "Total number of requests that exhausted their retries.");
+  static final Metric TRY_TIMEOUT =
+      Metric.counter(
+          "envoy_cluster_upstream_rq_per_try_timeout",
+          "Total number of attempts that hit the per-try timeout.");
+  static final Metric PENDING_OVERFLOW =
+      Metric.counter(
+          "envoy_cluster_upstream_rq_pending_overflow",
+          "Total number of requests rejected by the concurrency limit.");
+  static final Metric ACTIVE =
+      Metric.gauge("envoy_cluster_upstream_rq_active", "Number of upstream requests in flight.");
+
+  static final Metric BREAKER_STATE =
+      Metric.gauge(
+          "resilience4j_circuitbreaker_state", "Circuit breaker state; 1 for the current state.");
+  static final Metric BREAKER_RATE =
+      Metric.gauge(
+          "resilience4j_circuitbreaker_failure_rate",
+          "Failure rate in percent; -1 until the minimum number of calls is reached.");
+  static final Metric BREAKER_BUFFERED =
+      Metric.gauge(
+          "resilience4j_circuitbreaker_buffered_calls",
+          "Number of calls in the sliding window, by outcome.");
+  static final Metric BREAKER_CALLS =
+      Metric.counter(
+          "resilience4j_circuitbreaker_calls_seconds_count",
+          "Total number of completed calls, by outcome.");
+  static final Metric BREAKER_NOT_PERMITTED =
+      Metric.counter(
+          "resilience4j_circuitbreaker_not_permitted_calls_total",
+          "Total number of calls rejected by the circuit breaker.");
+
+  private static final Labels OK = Labels.of("http_response_status_code", "200");
+  private static final Labels ERROR = Labels.of("http_response_status_code", "500");
+  private static final Labels OVERLOADED = Labels.of("http_response_status_code", "503");
+  private static final Labels EXPIRED = Labels.of("http_response_status_code", "504");
+
+  private static final String[] STATES = {
+    "closed", "open", "half_open", "disabled", "forced_open", "metrics_only"
+  };
+
+  private final NodeHandle handle;
+  private final ProcessMetrics process;
+  private final Map<String, Callee> callees = new HashMap<>(); // never iterated
+
+  /** The labels of everything that is said of one callee. */
+  private static final class Callee {
+
+    final Labels envoy;
+    final Labels breaker;
+    final Labels failed;
+    final Labels successful;
+    final Labels notPermitted;
+    final Labels[] states = new Labels[STATES.length];
+
+    Callee(String name) {
+      envoy = Labels.of("envoy_cluster_name", name);
+      breaker = Labels.of("name", name);
+      failed = breaker.with("kind", "failed");
+      successful = breaker.with("kind", "successful");
+      notPermitted = breaker.with("kind", "not_permitted");
+      for (int i = 0; i < STATES.length; i++) {
+        states[i] = breaker.with("state", STATES[i]);
+      }
+    }
+  }
+
+  public ServiceExporter(NodeHandle handle, MachineClock clock) {
+    this.handle = handle;
+    this.process = new ProcessMetrics(handle, clock);
+  }
+
+  @Override
+  public void collect(MetricSink sink) {
+    if (handle.process() instanceof ServiceServer server) {
+      Page page = new Page(sink);
+      process.collect(page);
+      collectServer(page, server.node());
+      for (Dependency dependency : server.node().dependencies()) {
+        Callee callee = callees.computeIfAbsent(dependency.settings().name().to(), Callee::new);
+        collectCalls(page, callee, dependency);
+        collectBreaker(page, callee, dependency);
+      }
+    }
+  }
+
+  private static void collectServer(Page page, ServiceNode node) {
+    page.count(SERVER_ACTIVE, node.inHand() + node.queueLength());
+    for (Status status : Status.values()) {
+      page.histogramIfAny(SERVER_DURATION, code(status), node.counters().durations(status));
+    }
+  }
+
+  private static void collectCalls(Page page, Callee callee, Dependency dependency) {
+    CallCounters counters = dependency.counters();
+    page.count(ATTEMPTS, callee.envoy, counters.get(Counter.ATTEMPTS));
+    page.count(RETRIES, callee.envoy, counters.get(Counter.RETRIES));
+    page.count(RETRY_SUCCESS, callee.envoy, counters.get(Counter.RETRIES_SUCCEEDED));
+    page.count(RETRY_OVERFLOW, callee.envoy, counters.get(Counter.RETRIES_OVER_BUDGET));
+    page.count(RETRY_LIMIT, callee.envoy, counters.get(Counter.RETRIES_EXHAUSTED));
+    page.count(TRY_TIMEOUT, callee.envoy, counters.get(Counter.TIMED_OUT));
+    page.count(PENDING_OVERFLOW, callee.envoy, counters.get(Counter.OVER_BULKHEAD));
+    page.count(ACTIVE, callee.envoy, dependency.underWay());
+  }
+
+  private static void collectBreaker(Page page, Callee callee, Dependency dependency) {
+    CircuitBreaker breaker = dependency.breaker();
+    String state = state(breaker);
+    for (int i = 0; i < STATES.length; i++) {
+      page.flag(BREAKER_STATE, callee.states[i], STATES[i].equals(state));
+    }
+    double share = breaker.failureShare();
+    page.value(BREAKER_RATE, callee.breaker, share < 0 ? -1 : 100 * share);
+    page.count(BREAKER_BUFFERED, callee.failed, breaker.failed());
+    page.count(BREAKER_BUFFERED, callee.successful, breaker.recorded() - breaker.failed());
+    CallCounters counters = dependency.counters();
+    page.count(BREAKER_CALLS, callee.failed, counters.get(Counter.FAILED));
+    page.count(BREAKER_CALLS, callee.successful, counters.get(Counter.SUCCEEDED));
+    page.count(BREAKER_NOT_PERMITTED, callee.notPermitted, counters.get(Counter.NOT_PERMITTED));
+  }
+
+  private static String state(CircuitBreaker breaker) {
+    return switch (breaker.mode()) {
+      case DISABLED -> "disabled";
+      case FORCED_OPEN -> "forced_open";
+      case AUTO -> breaker.state().label().replace('-', '_');
+    };
+  }
+
+  private static Labels code(Status status) {
+    return switch (status) {
+      case OK, INVALID -> OK;
+      case ERROR -> ERROR;
+      case OVERLOADED -> OVERLOADED;
+      case EXPIRED -> EXPIRED;
+    };
+  }
+}

@@ -1,0 +1,321 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.ServiceFault;
+import dev.skew.world.fault.ServiceFault.Admit;
+import dev.skew.world.fault.ServiceFault.Breaker;
+import dev.skew.world.fault.ServiceFault.BreakerState;
+import dev.skew.world.fault.ServiceFault.Budget;
+import dev.skew.world.fault.ServiceFault.Cache;
+import dev.skew.world.fault.ServiceFault.CacheMode;
+import dev.skew.world.fault.ServiceFault.Deadlines;
+import dev.skew.world.fault.ServiceFault.Fail;
+import dev.skew.world.fault.ServiceFault.FailureKind;
+import dev.skew.world.fault.ServiceFault.Idempotency;
+import dev.skew.world.fault.ServiceFault.OnError;
+import dev.skew.world.fault.ServiceFault.Overload;
+import dev.skew.world.fault.ServiceFault.Patience;
+import dev.skew.world.fault.ServiceFault.Retries;
+import dev.skew.world.fault.ServiceFault.Shed;
+import dev.skew.world.fault.ServiceFault.ShedPolicy;
+import dev.skew.world.fault.ServiceFault.Slow;
+import dev.skew.world.fault.ServiceFault.Switch;
+import dev.skew.world.fault.ServiceFault.Timeout;
+import dev.skew.world.fault.ServiceFault.TimeoutBudget;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.service.ServiceGraph;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The commands about services: three that break them, the others against that. */
+final class ServiceFaults {
+
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
+  private static final Pattern EDGE = Pattern.compile("[a-z][a-z0-9-]{0,62}:[a-z][a-z0-9-]{0,62}");
+
+  private static final Flag<String> SERVICE = service(null, "service name");
+  private static final Flag<String> ANY_SERVICE = service("", "service name (default: all)");
+  private static final Flag<String> EDGE_OF =
+      new Flag<>(
+          "edge",
+          "CALLER:CALLEE",
+          ServiceFaults::edge,
+          text -> text,
+          "",
+          "call edge, such as svc-order:database (default: all)");
+
+  private static final Flag<Double> FACTOR =
+      Flag.number("factor", null, "processing time multiplier");
+  private static final Flag<Double> FAILED =
+      Flag.probability("share", 1.0, "fraction of requests that fail");
+  private static final Flag<FailureKind> FAILS_AS =
+      Flag.choice(
+          "as",
+          FailureKind.values(),
+          FailureKind::label,
+          FailureKind.ERROR,
+          "failure mode: an error or an unusable response");
+  private static final Flag<Double> EXTRA = frequency("rate", null, "additional request rate");
+
+  private static final Flag<BreakerState> BREAKER_STATE =
+      Flag.choice(
+          "state",
+          BreakerState.values(),
+          BreakerState::label,
+          null,
+          "force open (block calls), force closed (allow calls), or automatic");
+  private static final Flag<Integer> RETRY_COUNT =
+      Flag.count("count", null, "retries after the first attempt; 0 disables retries");
+  private static final Flag<Double> RETRY_SHARE =
+      Flag.probability("share", 0.2, "fraction of requests that a caller may retry");
+  private static final Flag<Double> RETRY_MINIMUM =
+      frequency("min", 0.0, "retry rate allowed per caller regardless of traffic");
+  private static final Flag<Duration> TIMEOUT = Flag.duration("to", null, "timeout per attempt");
+  private static final Flag<Boolean> UNLIMITED =
+      Flag.toggle("force", "allow --to 0s, which disables the timeout");
+  private static final Flag<Double> PATIENCE =
+      Flag.number("factor", null, "timeout multiplier, at least 1");
+  private static final Flag<Double> MARGIN =
+      Flag.probability("margin", 0.5, "margin added to the sum of downstream timeouts");
+  private static final Flag<Switch> SWITCH =
+      Flag.choice("state", Switch.values(), Switch::label, Switch.ON, "enable or disable");
+  private static final Flag<ShedPolicy> POLICY =
+      Flag.choice(
+          "by",
+          ShedPolicy.values(),
+          ShedPolicy::label,
+          ShedPolicy.NON_CRITICAL,
+          "load shedding policy");
+  private static final Flag<Integer> LIMIT =
+      Flag.count("limit", 10, "maximum queue length, with --by queue-length");
+  private static final Flag<Double> ADMITTED =
+      Flag.probability("share", null, "fraction of users to admit");
+  private static final Flag<CacheMode> CACHE_MODE =
+      Flag.choice(
+          "mode",
+          CacheMode.values(),
+          CacheMode::label,
+          CacheMode.STALE,
+          "bypass the cache, serve entries within their TTL, or also serve stale ones");
+  private static final Flag<OnError> ON_ERROR =
+      Flag.choice(
+          "on-error",
+          OnError.values(),
+          OnError::label,
+          OnError.KEEP,
+          "action on a cache entry when a read fails");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          changes(
+                  ServiceControl::slow,
+                  verb("slow", Slow.class)
+                      .with(SERVICE, Slow::service)
+                      .with(FACTOR, Slow::factor)
+                      .make(
+                          "slow down a service",
+                          args -> new Slow(args.get(SERVICE), args.get(FACTOR))))
+              .drill(FaultClass.SLOW_SERVICE, FaultClass.RETRY_STORM, FaultClass.OVERLOAD)
+              .search(
+                  SearchEntry.at(
+                      "slow service",
+                      "--service",
+                      ServiceFaults::searchTargets,
+                      "--factor 2",
+                      "--factor 10",
+                      "--factor 50")),
+          changes(
+                  ServiceControl::fail,
+                  verb("fail", Fail.class)
+                      .with(SERVICE, Fail::service)
+                      .with(FAILED, Fail::share)
+                      .with(FAILS_AS, Fail::as)
+                      .make(
+                          "fail requests to a service",
+                          args ->
+                              new Fail(args.get(SERVICE), args.get(FAILED), args.get(FAILS_AS))))
+              .drill(FaultClass.FAILING_SERVICE, FaultClass.RETRY_STORM)
+              .search(
+                  SearchEntry.at(
+                      "failing service",
+                      "--service",
+                      ServiceFaults::searchTargets,
+                      "--share 5%",
+                      "--share 30%",
+                      "--share 100%")),
+          changes(
+                  ServiceControl::overload,
+                  verb("overload", Overload.class)
+                      .with(SERVICE, Overload::service)
+                      .with(EXTRA, Overload::perSecond)
+                      .make(
+                          "add external load to a service",
+                          args -> new Overload(args.get(SERVICE), args.get(EXTRA))))
+              .drill(FaultClass.OVERLOAD, FaultClass.RETRY_STORM),
+          changes(
+              ServiceControl::breaker,
+              verb("breaker", Breaker.class)
+                  .with(BREAKER_STATE, Breaker::state)
+                  .with(EDGE_OF, Breaker::edge)
+                  .make(
+                      "set the state of circuit breakers",
+                      args -> new Breaker(args.get(EDGE_OF), args.get(BREAKER_STATE)))),
+          changes(
+              ServiceControl::retries,
+              verb("retries", Retries.class)
+                  .with(RETRY_COUNT, Retries::count)
+                  .with(EDGE_OF, Retries::edge)
+                  .make(
+                      "set the number of retries",
+                      args -> new Retries(args.get(EDGE_OF), args.get(RETRY_COUNT)))),
+          changes(
+              ServiceControl::budget,
+              verb("budget", Budget.class)
+                  .with(RETRY_SHARE, Budget::share)
+                  .with(RETRY_MINIMUM, Budget::minPerSecond)
+                  .with(EDGE_OF, Budget::edge)
+                  .make(
+                      "set a retry budget",
+                      args ->
+                          new Budget(
+                              args.get(EDGE_OF), args.get(RETRY_SHARE), args.get(RETRY_MINIMUM)))),
+          changes(
+              ServiceControl::timeout,
+              verb("timeout", Timeout.class)
+                  .with(TIMEOUT, Timeout::to)
+                  .with(EDGE_OF, Timeout::edge)
+                  .with(UNLIMITED, Timeout::force)
+                  .make(
+                      "set call timeouts",
+                      args ->
+                          new Timeout(args.get(EDGE_OF), args.get(TIMEOUT), args.get(UNLIMITED)))),
+          changes(
+              ServiceControl::patience,
+              verb("patience", Patience.class)
+                  .with(PATIENCE, Patience::factor)
+                  .with(EDGE_OF, Patience::edge)
+                  .make(
+                      "multiply call timeouts by a factor",
+                      args -> new Patience(args.get(EDGE_OF), args.get(PATIENCE)))),
+          changes(
+              ServiceControl::timeoutBudget,
+              verb("timeout-budget", TimeoutBudget.class)
+                  .with(MARGIN, TimeoutBudget::margin)
+                  .with(EDGE_OF, TimeoutBudget::edge)
+                  .make(
+                      "set timeouts to the sum of downstream timeouts plus a margin",
+                      args -> new TimeoutBudget(args.get(EDGE_OF), args.get(MARGIN)))),
+          changes(
+              ServiceControl::deadlines,
+              verb("deadlines", Deadlines.class)
+                  .with(SWITCH, Deadlines::state)
+                  .make(
+                      "propagate deadlines so that services drop expired requests",
+                      args -> new Deadlines(args.get(SWITCH)))),
+          changes(
+              ServiceControl::shed,
+              verb("shed", Shed.class)
+                  .with(POLICY, Shed::by)
+                  .with(LIMIT, Shed::limit)
+                  .with(ANY_SERVICE, Shed::service)
+                  .make(
+                      "configure load shedding",
+                      args -> new Shed(args.get(ANY_SERVICE), args.get(POLICY), args.get(LIMIT)))),
+          changes(
+              ServiceControl::admit,
+              verb("admit", Admit.class)
+                  .with(ADMITTED, Admit::share)
+                  .make(
+                      "admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED)))),
+          changes(
+              ServiceControl::cache,
+              verb("cache", Cache.class)
+                  .with(CACHE_MODE, Cache::mode)
+                  .with(ON_ERROR, Cache::onError)
+                  .with(EDGE_OF, Cache::edge)
+                  .make(
+                      "configure read caches, such as to serve stale entries",
+                      args ->
+                          new Cache(args.get(EDGE_OF), args.get(CACHE_MODE), args.get(ON_ERROR)))),
+          changes(
+              ServiceControl::idempotency,
+              verb("idempotency", Idempotency.class)
+                  .with(SWITCH, Idempotency::state)
+                  .with(ANY_SERVICE, Idempotency::service)
+                  .make(
+                      "deduplicate retried writes",
+                      args -> new Idempotency(args.get(ANY_SERVICE), args.get(SWITCH)))));
+
+  private ServiceFaults() {}
+
+  private static <F extends ServiceFault> Verb.Builder<F> verb(String name, Class<F> type) {
+    return FaultType.of("service", name, type).withoutNodes();
+  }
+
+  private static Flag<String> service(@Nullable String fallback, String help) {
+    return new Flag<>("service", "NAME", ServiceFaults::name, text -> text, fallback, help);
+  }
+
+  private static String name(String text) {
+    if (!NAME.matcher(text).matches()) {
+      throw new IllegalArgumentException("must be the name of a service, got " + text);
+    }
+    return text;
+  }
+
+  private static String edge(String text) {
+    if (!EDGE.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "must be a caller and a callee such as svc-order:database, got " + text);
+    }
+    return text;
+  }
+
+  private static Flag<Double> frequency(String name, @Nullable Double fallback, String help) {
+    return new Flag<>(
+        name, "FREQUENCY", Quantities::frequency, Quantities::frequency, fallback, help);
+  }
+
+  /** Declares a command that changes the call graph while it is active. */
+  private static <F extends ServiceFault> FaultType<F> changes(
+      BiFunction<ServiceGraph, F, ServiceGraph> change, FaultType<F> type) {
+    return type.validate(ServiceFaults::checkNames)
+        .locatedAt(ServiceFault::service)
+        .apply(
+            active ->
+                active.onEnd(
+                    active
+                        .get(ServiceDeployment.class)
+                        .change(graph -> change.apply(graph, active.fault()))));
+  }
+
+  private static Optional<Reason> checkNames(ServiceFault fault, FaultScope scope) {
+    if (scope.isTopologyValid() && scope.withRole(ServiceSystem.ROLE).isEmpty()) {
+      return Optional.of(Refusal.NO_SERVICES.with());
+    }
+    return scope
+        .find(CallGraph.class)
+        .flatMap(
+            graph ->
+                Refusal.ifUnknown("service", fault.service(), graph.serviceNames())
+                    .or(() -> Refusal.ifUnknown("edge", fault.edge(), graph.edgeNames())));
+  }
+
+  private static List<String> searchTargets(FaultScope scope) {
+    return scope.withRole(ServiceSystem.ROLE).isEmpty()
+        ? List.of()
+        : scope.find(CallGraph.class).orElseThrow().serviceNames();
+  }
+}

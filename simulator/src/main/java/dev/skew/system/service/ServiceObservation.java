@@ -1,0 +1,52 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.service.ServiceNode;
+import dev.skew.world.topology.NodeId;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The services as an outsider sees them who sees everything. */
+public final class ServiceObservation {
+
+  private final ServiceGraph graph;
+  private final Cluster cluster;
+  private final BitSet entries = new BitSet(); // by node index: every watch asks for each operation
+
+  /**
+   * @param graph as the scenario has it, whatever is done to it later
+   */
+  public ServiceObservation(ServiceGraph graph, Cluster cluster) {
+    this.graph = graph;
+    this.cluster = cluster;
+    graph.instancesOf(graph.entry()).forEach(node -> entries.set(node.index()));
+  }
+
+  public ServiceGraph graph() {
+    return graph;
+  }
+
+  /** An instance's state, or null while it is down. */
+  @Nullable ServiceNode node(NodeId node) {
+    return cluster.process(node) instanceof ServiceServer server ? server.node() : null;
+  }
+
+  /** Whether users ask this node. */
+  public boolean isEntry(NodeId node) {
+    return entries.get(node.index());
+  }
+
+  /** How many requests wait at the instance where most do. */
+  int longestQueue() {
+    int longest = 0;
+    for (List<NodeId> instances : graph.instances().values()) {
+      for (NodeId instance : instances) {
+        ServiceNode node = node(instance);
+        longest = node == null ? longest : Math.max(longest, node.queueLength());
+      }
+    }
+    return longest;
+  }
+}

@@ -1,0 +1,70 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.cluster.ClientProtocol;
+import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.kv.Outcome;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.service.ServiceMessage;
+import dev.skew.world.service.ServiceRequest;
+import dev.skew.world.service.Status;
+import dev.skew.world.workload.Invocation;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A user's way to services: an operation becomes a request, which keeps its id over retries. */
+final class ServiceProtocol implements ClientProtocol {
+
+  @Override
+  public Channel channel() {
+    return Channel.SERVICE_REQUEST;
+  }
+
+  @Override
+  public boolean reportsDisconnects() {
+    return true;
+  }
+
+  @Override
+  public WireMessage request(long id, ClientRequest request, Invocation invocation) {
+    ServiceRequest wanted =
+        new ServiceRequest(
+            invocation.id(),
+            invocation.client().name() + "/" + invocation.session(),
+            invocation.operation().keys().get(0),
+            invocation.operation().isWrite(),
+            invocation.critical());
+    int attempt = request.id() == invocation.requestId() ? 1 : 2;
+    return new ServiceMessage.Call(id, wanted, attempt, 0);
+  }
+
+  @Override
+  public WireMessage cancel(long id) {
+    return new ServiceMessage.Cancel(id);
+  }
+
+  /** A user's connection to a gateway is refused, and nothing was done. */
+  @Override
+  public @Nullable ClientResponse refusal(WireMessage undelivered) {
+    return undelivered instanceof ServiceMessage.Call call
+        ? new ClientResponse(call.id(), Outcome.FAILED, List.of(), "", 0, "connection refused")
+        : null;
+  }
+
+  /** What a user learns: only one that was turned away at the door knows that nothing was done. */
+  @Override
+  public @Nullable ClientResponse response(WireMessage message) {
+    if (!(message instanceof ServiceMessage.Reply reply)) {
+      return null;
+    }
+    Outcome outcome =
+        switch (reply.status()) {
+          case OK -> Outcome.OK;
+          case OVERLOADED, EXPIRED -> Outcome.FAILED;
+          case ERROR, INVALID -> Outcome.UNKNOWN;
+        };
+    String error = reply.status() == Status.OK ? "" : reply.status().label();
+    return new ClientResponse(reply.id(), outcome, List.of(), "", 0, error);
+  }
+}

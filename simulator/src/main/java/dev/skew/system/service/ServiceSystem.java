@@ -1,0 +1,137 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.Trace;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.log.LogLine;
+import dev.skew.observe.table.SiteTables;
+import dev.skew.observe.table.TableAgent;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.FailureSeries;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Footprint;
+import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.service.ServiceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Services that call each other. */
+public final class ServiceSystem implements SimulatedSystem, ServiceTuning {
+
+  static final String ROLE = "service";
+
+  @Override
+  public String name() {
+    return ROLE;
+  }
+
+  @Override
+  public int order() {
+    return 40;
+  }
+
+  @Override
+  public int metricsPort() {
+    return 8080;
+  }
+
+  @Override
+  public Optional<Section<?>> section() {
+    return Optional.of(
+        new Section<>(
+            "services", ServiceTable.GRAPH, ServiceTable.STANDARD_GRAPH, "Service call graph."));
+  }
+
+  @Override
+  public Optional<WorkloadTarget> target() {
+    return Optional.of(
+        new WorkloadTarget(
+            "services",
+            ROLE,
+            "the services",
+            Workload.Target.SERVICES.reads(),
+            Feature.OWN_WRITE_LOG));
+  }
+
+  @Override
+  public boolean runsServices() {
+    return true;
+  }
+
+  @Override
+  public List<String> services(FaultScope scope) {
+    return scope.find(CallGraph.class).map(CallGraph::serviceNames).orElse(List.of());
+  }
+
+  @Override
+  public List<FaultType<?>> faults() {
+    return ServiceFaults.ALL;
+  }
+
+  @Override
+  public Deployment deploy(Cluster cluster) {
+    return new ServiceDeployment(this, cluster);
+  }
+
+  @Override
+  public List<Labels> failureSeries(Scenario scenario, String node) {
+    List<Labels> series = new ArrayList<>();
+    for (String code : List.of("500", "503", "504")) {
+      FailureSeries.addHistogram(
+          series,
+          "http_server_request_duration_seconds",
+          Labels.of("http_response_status_code", code),
+          scenario);
+    }
+    return series;
+  }
+
+  @Override
+  public Footprint footprint() {
+    return new Footprint() {
+      @Override
+      public double series(double servers) {
+        return 100 * servers;
+      }
+
+      @Override
+      public double workloadBytes(Load load) {
+        return Footprint.distinct(load.servers() * load.servers(), load.requests())
+            * CONNECTION_BYTES;
+      }
+    };
+  }
+
+  @Override
+  public Optional<LogLine> logLine(TraceEvent event) {
+    return event instanceof ServiceEvent own ? ServiceLines.of(own) : Optional.empty();
+  }
+
+  @Override
+  public TableAgent tableAgent(SiteTables site) {
+    return new TableAgent() {
+      @Override
+      public void listenTo(Trace trace) {
+        trace.on(
+            ServiceEvent.AttemptEnded.class,
+            (atNanos, ended) ->
+                site.requests()
+                    .onCallEnded(
+                        atNanos,
+                        ended.node(),
+                        ended.edge().to(),
+                        ended.attempt(),
+                        ended.outcome()));
+      }
+    };
+  }
+}

@@ -1,0 +1,69 @@
+package dev.skew.system.service;
+
+import static dev.skew.rehearse.tune.PlannedFault.sustained;
+
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.RoutineScript;
+import dev.skew.rehearse.tune.TuningSupport;
+import java.util.List;
+
+/** How {@code skew tune} exercises services. */
+interface ServiceTuning extends TuningSupport {
+
+  @Override
+  default List<PlannedSystem> plans() {
+    return List.of(
+        PlannedSystem.ofServers(
+            this,
+            "services",
+            sustained(
+                "service-replica-down",
+                "one of two replicas of a service is down",
+                "chaos node crash --nodes svc-order-0"),
+            sustained(
+                "service-errors",
+                "a backend fails 20% of its requests",
+                "chaos service fail --service database --share 20%"),
+            sustained(
+                "service-outage",
+                "a backend fails all requests",
+                "chaos service fail --service database"),
+            sustained(
+                "service-slow",
+                "a backend takes 1.5s instead of 25ms",
+                "chaos service slow --service database --factor 60"),
+            sustained(
+                "service-timeouts",
+                "a backend takes 5s, and its callers time out",
+                "chaos service slow --service database --factor 200"),
+            sustained(
+                "service-partition",
+                "one backend replica is unreachable",
+                "chaos network partition --nodes database-0")));
+  }
+
+  @Override
+  default long restart(RoutineScript script, RoutineScript.Restart step) {
+    return drain(script, step.at(), step.down(), step.node(), !step.isGraceful());
+  }
+
+  @Override
+  default void routineDeploy(RoutineScript script, List<Topology.Node> group) {
+    long at = 0;
+    for (Topology.Node node :
+        group.subList(0, Math.min(group.size(), RoutineScript.MAX_RESTARTS))) {
+      at = drain(script, at, script.size(5, 20), node, false) + script.between(10, 30);
+    }
+  }
+
+  /** Takes an instance out of the load balancers, then restarts it. */
+  private static long drain(
+      RoutineScript script, long at, long down, Topology.Node node, boolean reboots) {
+    script.add(
+        at,
+        down + 10,
+        "chaos node cordon --duration %ds --nodes %s".formatted(down + 10, node.id()));
+    return script.restart(at + 5, down, node, reboots);
+  }
+}

@@ -1,0 +1,5 @@
+/** Service call graphs: their server, scenario section, faults, measures and telemetry. */
+@NullMarked
+package dev.skew.system.service;
+
+import org.jspecify.annotations.NullMarked;

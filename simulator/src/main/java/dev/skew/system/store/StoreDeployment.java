@@ -1,0 +1,212 @@
+package dev.skew.system.store;
+
+import dev.skew.kernel.Checks;
+import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Trace;
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.LieWatch;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.world.check.CausalityInspector.Issue;
+import dev.skew.world.check.CheckOptions;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.fault.Untruth;
+import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.quorum.Launch;
+import dev.skew.world.quorum.StoreEvent;
+import dev.skew.world.quorum.StoreLies;
+import dev.skew.world.quorum.StoreNode;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.version.Revision;
+import dev.skew.world.version.Version;
+import dev.skew.world.workload.Endpoints;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The quorum store of one run. */
+final class StoreDeployment extends Deployment implements DeployTargets {
+
+  private final StorePlan plan;
+  private final StoreObservation store;
+  private final StoreHealth health;
+  private final Rollouts rollouts;
+  private double timeoutFactor = 1;
+
+  StoreDeployment(StoreSystem system, Cluster cluster) {
+    super(system, cluster);
+    plan = StorePlan.of(cluster.scenario().machinery().store(), members());
+    store = new StoreObservation(members(), cluster, plan);
+    health = new StoreHealth(store);
+    rollouts = new Rollouts(cluster.queue(), this);
+    LieWatch lies = cluster.lies();
+    Trace trace = cluster.trace();
+    trace.on(StoreEvent.LieTold.class, (atNanos, lie) -> lies.onLie(lie.node()));
+    trace.on(
+        StoreEvent.ContradictionFound.class,
+        (atNanos, found) -> found.peers().forEach(peer -> lies.onSeen(atNanos, peer)));
+    trace.on(
+        StoreEvent.Accused.class, (atNanos, accused) -> lies.onAccused(atNanos, accused.peer()));
+    trace.on(
+        StoreEvent.QuarantineDecided.class,
+        (atNanos, decided) -> {
+          if (decided.isLifted()) {
+            lies.onReleased(decided.peer());
+          } else {
+            lies.onQuarantined(atNanos, decided.peer());
+          }
+        });
+  }
+
+  StoreObservation store() {
+    return store;
+  }
+
+  @Override
+  public ServerSoftware install(Topology.Node node) {
+    NodeId id = node.id();
+    StoreNode first =
+        new StoreNode(
+                id,
+                plan.settings(),
+                plan.ring(),
+                cluster.clocks().of(id),
+                cluster.seed().fork("store", id.name()).random())
+            .with(
+                new Launch(
+                    Revision.initial(node.version()),
+                    cluster.seed().fork("beacons", id.name()).random()));
+    StoreSoftware software = new StoreSoftware(image -> cluster.newDisk(id, image), first);
+    cluster
+        .clocks()
+        .onSynchronized(
+            id, (nowNanos, bound) -> software.node().trueTime().synced(nowNanos, bound));
+    return software;
+  }
+
+  @Override
+  public void install(NodeId node, Revision revision) {
+    software(node).install(revision);
+  }
+
+  @Override
+  public Version installed(NodeId node) {
+    return software(node).installed();
+  }
+
+  @Override
+  public Rollouts rollouts() {
+    return rollouts;
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    return new StoreExporter(host.handle(), clock);
+  }
+
+  @Override
+  public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
+    StorePage own = new StorePage();
+    return InHouseExporter.of(
+        host.handle(),
+        StoreServer.class,
+        (page, server) -> own.collect(page, server.node(), clock));
+  }
+
+  @Override
+  public Endpoints endpoints(Topology.Node client, Endpoints configured) {
+    return new StoreEndpoints(client.id(), configured, cluster, store);
+  }
+
+  @Override
+  public Optional<Checks> checks() {
+    return Optional.of(new Checks(CheckOptions.forQuorumStore(), store));
+  }
+
+  @Override
+  public HealthCheck health() {
+    return health;
+  }
+
+  @Override
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    if (!(type instanceof Measure measure)) {
+      return null;
+    }
+    return switch (measure) {
+      case CONFLICTS -> Meter.events(StoreEvent.ConflictDetected.class);
+      case UNRESOLVED_CONFLICTS -> atNanos -> StoreMeters.unresolved(store);
+      case CONFLICTS_RESOLVED -> StoreMeters.resolved(store);
+      case CONFLICT_BACKLOG -> atNanos -> StoreMeters.backlog(store);
+      case CONFLICTS_AUTO ->
+          Meter.events(StoreEvent.ConflictMerged.class, StoreMeters::isMergedByPolicy);
+      case CONFLICTS_MANUAL -> StoreMeters.queued();
+      case DIVERGENT_KEYS -> atNanos -> StoreMeters.divergentKeys(store);
+      case COMMIT_WAIT_P99, COMMIT_WAIT_GROWTH ->
+          StoreMeters.commitWait(0.99, context.exactSamples());
+      case CLOCK_UNCERTAINTY -> StoreMeters.uncertainty(store);
+      case UNCERTAINTY_BROKEN -> StoreMeters.uncertaintyBroken(store, cluster.clocks());
+      case LOGICAL_CLOCK_REGRESSIONS -> StoreMeters.logicalRegressions(store);
+      case VERSIONS -> atNanos -> VersionMeters.versions(store);
+      case VERSION_MISMATCH_TIME -> VersionMeters.mismatchTime(store);
+      case VERSION_CONVERGENCE_TIME -> VersionMeters.convergenceTime(store);
+      case HASH_MISMATCHES -> Meter.events(StoreEvent.StateHashDiffered.class);
+      case REPAIR_ROWS_NEEDLESS -> VersionMeters.needlessRows(store);
+      case DECODE_FAILURES -> Meter.events(StoreEvent.RowsUndecodable.class);
+      case CAUSALITY_REVERSED -> new CausalityMeter(store, Issue.REVERSED);
+      case CAUSALITY_IMPOSSIBLE -> new CausalityMeter(store, Issue.IMPOSSIBLE);
+      case VECTOR_CLOCK_GAPS -> VectorClockMeters.gaps(store);
+      case VECTOR_CLOCK_JUMPS -> VectorClockMeters.jumps(store);
+      default -> null;
+    };
+  }
+
+  @Override
+  public List<MeasureType> reportedMeasures() {
+    return List.of(Measure.CONFLICTS, Measure.UNRESOLVED_CONFLICTS, Measure.CONFLICTS_RESOLVED);
+  }
+
+  @Override
+  public void narrate(TimelineSink timeline) {
+    new StoreTimeline(timeline).listenTo(cluster.trace());
+  }
+
+  @Override
+  public void onMitigations(List<Mitigation.InForce> active) {
+    double factor = 1;
+    for (Mitigation.InForce each : active) {
+      factor *= each.mitigation() instanceof Mitigation.StoreTimeout timeout ? timeout.factor() : 1;
+    }
+    if (factor != timeoutFactor) {
+      timeoutFactor = factor;
+      members().forEach(node -> software(node).stretchTimeouts(timeoutFactor, cluster.isUp(node)));
+    }
+  }
+
+  @Override
+  public void lie(NodeId node, FaultTargets.Dishonesty dishonesty, RandomSource random) {
+    Set<Untruth> what = dishonesty.what();
+    StoreLies lies =
+        new StoreLies(
+            dishonesty.probability(),
+            what.contains(Untruth.VALUE),
+            what.contains(Untruth.STALE),
+            what.contains(Untruth.DIGEST));
+    software(node).node().lie(lies, random);
+  }
+
+  private StoreSoftware software(NodeId node) {
+    return (StoreSoftware) cluster.software(node);
+  }
+}

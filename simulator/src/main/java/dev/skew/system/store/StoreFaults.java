@@ -1,0 +1,152 @@
+package dev.skew.system.store;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Mitigation.StoreTimeout;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.NodeSelector.Named;
+import dev.skew.world.fault.QuarantineAct;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.RunbookAct.Merge;
+import dev.skew.world.fault.SelectorText;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The operator actions of the quorum store. */
+final class StoreFaults {
+
+  private static final Flag<NodeSelector> NODE =
+      new Flag<>(
+          "node",
+          "NODE",
+          StoreFaults::one,
+          NodeSelector::toString,
+          null,
+          "store node, such as store-1");
+  private static final Flag<Boolean> LIFT = Flag.toggle("lift", "release the node from quarantine");
+  private static final Flag<Boolean> FORCE =
+      Flag.toggle("force", "proceed even if some keys lose their replica quorum");
+  private static final Pattern KEY = Pattern.compile("[a-zA-Z0-9._:-]{1,128}");
+  private static final Flag<String> KEYSPACE =
+      Flag.name("keyspace", "merge only keys in this keyspace");
+  private static final Flag<String> KEY_OF =
+      new Flag<>("key", "KEY", StoreFaults::key, text -> text, "", "merge only this key");
+  private static final Flag<String> KEEP = keep();
+  private static final Flag<Double> FACTOR =
+      Flag.number("factor", null, "timeout multiplier, at least 1");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("node", "quarantine", QuarantineAct.class)
+              .on(NODE)
+              .atOnce()
+              .with(LIFT, QuarantineAct::isLift)
+              .with(FORCE, QuarantineAct::isForced)
+              .make(
+                  "quarantine a store node by majority vote, so that peers ignore it",
+                  args -> new QuarantineAct(args.get(LIFT), args.get(FORCE)))
+              .select(StoreFaults::selectQuarantined)
+              .refuse(
+                  active ->
+                      coordinator(active).isPresent()
+                          ? Optional.empty()
+                          : Optional.of(StoreReason.NO_STORE_UP.with()))
+              .apply(StoreFaults::quarantine)
+              .answered(),
+          FaultType.of("store", "merge", Merge.class)
+              .withoutNodes()
+              .atOnce()
+              .with(KEYSPACE, Merge::keyspace)
+              .with(KEY_OF, Merge::key)
+              .with(KEEP, Merge::keep)
+              .make(
+                  "resolve conflicts by merging siblings",
+                  args -> new Merge(args.get(KEYSPACE), args.get(KEY_OF), args.get(KEEP)))
+              .validate(
+                  (merge, scope) ->
+                      Refusal.ifUnknown(
+                          "keyspace", merge.keyspace(), StoreSystem.keyspaceNames(scope)))
+              .refuse(SiblingMerge::refusal)
+              .apply(SiblingMerge::apply),
+          FaultType.of("store", "timeout", StoreTimeout.class)
+              .withoutNodes()
+              .with(FACTOR, StoreTimeout::factor)
+              .make(
+                  "increase the time that coordinators wait for replicas",
+                  args -> new StoreTimeout(args.get(FACTOR)))
+              .select((fault, selector, choices) -> choices.of(selector))
+              .preflight((fault, nodes, choices) -> requireStore(choices.scope()))
+              .reconcile(ActiveFault::updateMitigations));
+
+  private StoreFaults() {}
+
+  private static NodeSelector one(String text) {
+    NodeSelector selector = SelectorText.read(text);
+    boolean plain = selector.role() == null && selector.region() == null;
+    if (plain && selector.amount() instanceof Named named && named.names().size() == 1) {
+      return selector;
+    }
+    throw new IllegalArgumentException("must be the name of one store node, got " + text);
+  }
+
+  private static Flag<String> keep() {
+    Flag<String> name =
+        Flag.name("keep", "value to keep: newest, union, longest, highest-writer, or a node name");
+    return new Flag<>(name.name(), "WHICH", name.read(), name.write(), "newest", name.help());
+  }
+
+  private static String key(String text) {
+    if (!KEY.matcher(text).matches()) {
+      throw new IllegalArgumentException("must be a key such as carts:7, got " + text);
+    }
+    return text;
+  }
+
+  private static Optional<Reason> requireStore(FaultScope scope) {
+    return scope.withRole(StoreSystem.ROLE).isEmpty()
+        ? Optional.of(
+            Reason.verbatim(
+                "no quorum store: the topology has no nodes of role " + StoreSystem.ROLE))
+        : Optional.empty();
+  }
+
+  private static List<NodeId> selectQuarantined(
+      QuarantineAct act, NodeSelector selector, Choices choices) {
+    return choices.ofRole(
+        StoreSystem.ROLE,
+        selector,
+        StoreReason.NO_STORES_TO_QUARANTINE,
+        StoreReason.CANNOT_QUARANTINE);
+  }
+
+  private static void quarantine(ActiveFault<QuarantineAct> active) {
+    QuarantineAct act = active.fault();
+    NodeId node = active.nodes().get(0);
+    StoreReason done =
+        act.isLift() ? StoreReason.QUARANTINE_LIFTED : StoreReason.QUARANTINE_STARTED;
+    active
+        .get(Cluster.class)
+        .console()
+        .ask(
+            coordinator(active).orElseThrow(),
+            id -> new QuarantineRequest(id, node, act.isLift(), act.isForced()),
+            done.with(node),
+            active::answer);
+  }
+
+  /** The first other member that can put the quarantine to a vote. */
+  private static Optional<NodeId> coordinator(ActiveFault<QuarantineAct> active) {
+    StoreObservation store = active.get(StoreDeployment.class).store();
+    return store.members().stream()
+        .filter(member -> !active.nodes().contains(member) && store.node(member) != null)
+        .filter(member -> !store.isQuarantined(member))
+        .findFirst();
+  }
+}

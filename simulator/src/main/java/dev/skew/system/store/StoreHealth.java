@@ -1,0 +1,61 @@
+package dev.skew.system.store;
+
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.world.topology.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Whether the replicas of the quorum store agree. */
+final class StoreHealth implements HealthCheck {
+
+  /** A write is on its way to all its replicas for less than this. */
+  private static final int LASTING_SECONDS = 5;
+
+  private final StoreObservation store;
+  private @Nullable String divergentKey;
+
+  StoreHealth(StoreObservation store) {
+    this.store = store;
+  }
+
+  /** The key that differed a second ago usually still does, which saves a scan of all keys. */
+  @Override
+  public boolean isConverged() {
+    if (divergentKey == null || !StoreMeters.isDivergent(store, divergentKey)) {
+      divergentKey = divergentKeys().findFirst().orElse(null);
+    }
+    return divergentKey == null;
+  }
+
+  @Override
+  public boolean isExcused(NodeId node) {
+    return store.isQuarantined(node);
+  }
+
+  @Override
+  public IntSupplier watchDivergence() {
+    Map<String, Integer> seconds = new HashMap<>(); // only counted
+    return () -> {
+      Set<String> now = divergentKeys().collect(Collectors.toSet());
+      seconds.keySet().retainAll(now);
+      return (int)
+          now.stream()
+              .filter(key -> seconds.merge(key, 1, Integer::sum) >= LASTING_SECONDS)
+              .count();
+    };
+  }
+
+  @Override
+  public int versions() {
+    return VersionMeters.versions(store);
+  }
+
+  private Stream<String> divergentKeys() {
+    return store.keys().stream().filter(key -> StoreMeters.isDivergent(store, key));
+  }
+}

@@ -1,0 +1,41 @@
+package dev.skew.system.store;
+
+import dev.skew.kernel.ReasonCode;
+
+/** Results and errors of commands for the quorum store. */
+enum StoreReason implements ReasonCode {
+  ALREADY_DEPLOYED("the selected nodes already run {0}"),
+  NO_ROLLBACK("no previous version to roll back to"),
+  NO_NEXT_RELEASE("no release is newer than {0}; available releases: {1}"),
+  UNKNOWN_RELEASE("unknown release \"{0}\"; expected one of {1}"),
+  MIX_NEEDS_TWO("a mixed deploy requires at least 2 store nodes, got 1"),
+  MIX_LEAVES_NONE(
+      "ratio {0} leaves none of the {1} store nodes on the old version; use"
+          + " 1:{2} to keep one"),
+  DEPLOY_NODE_DOWN("{0} is down; use --force to deploy anyway"),
+  DEPLOY_NODE_NOT_READY("{0} did not become ready"),
+  DEPLOY_STOPPED("stopped after step {0} of {1}: {2}"),
+  NO_STORES_TO_LIE("Byzantine responses require nodes of role {0}; the topology has none"),
+  NO_STORES_TO_QUARANTINE("quarantine requires nodes of role {0}; the topology has none"),
+  NO_STORES_TO_DEPLOY("a deploy requires nodes of role {0}; the topology has none"),
+  CANNOT_LIE("{0} has role {1}; only store nodes can send Byzantine responses"),
+  CANNOT_QUARANTINE("{0} has role {1}; only store nodes can be quarantined"),
+  NO_STORE_UP("no other store node is up to handle the request"),
+  QUARANTINE_LIFTED("{0} released from quarantine"),
+  QUARANTINE_STARTED("{0} quarantined"),
+  UNKNOWN_MERGE_POLICY("--keep must be a merge policy or a store node, got {0}"),
+  KEYSPACE_WITHOUT_SIBLINGS("keyspace {0} uses {1} versioning, which keeps no siblings to merge"),
+  NO_CONFLICTS("no open conflicts"),
+  NO_MATCHING_CONFLICT("no open conflicts for {0}");
+
+  private final String template;
+
+  StoreReason(String template) {
+    this.template = template;
+  }
+
+  @Override
+  public String template() {
+    return template;
+  }
+}

@@ -1,0 +1,209 @@
+package dev.skew.system.store;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.log.LogLine;
+import dev.skew.observe.table.SiteTables;
+import dev.skew.observe.table.TableAgent;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.StoreSettings;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.WriteReader;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Footprint;
+import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.Untruth;
+import dev.skew.world.fault.spi.ByzantineSystem;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.network.NetworkEvent.MessageDelivered;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.quorum.StoreMessage;
+import dev.skew.world.quorum.StoreMessage.Cause;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.version.Releases;
+import dev.skew.world.version.Version;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A Dynamo-style quorum store. */
+public final class StoreSystem implements SimulatedSystem, ByzantineSystem, StoreTuning {
+
+  static final String ROLE = "store";
+
+  @Override
+  public String name() {
+    return ROLE;
+  }
+
+  @Override
+  public int order() {
+    return 20;
+  }
+
+  @Override
+  public int metricsPort() {
+    return 7070;
+  }
+
+  @Override
+  public String jobPattern() {
+    return "cassandra|scylla";
+  }
+
+  @Override
+  public Optional<Section<?>> section() {
+    return Optional.of(
+        new Section<>("store", StoreTable.STORE, StoreSettings.DEFAULT, "Quorum store settings."));
+  }
+
+  @Override
+  public Optional<WorkloadTarget> target() {
+    return Optional.of(
+        new WorkloadTarget(
+            "store",
+            ROLE,
+            "the quorum store",
+            Workload.Target.STORE.reads(),
+            Feature.DELETE,
+            Feature.KEYSPACES,
+            Feature.OWN_WRITE_LOG));
+  }
+
+  @Override
+  public List<String> keyspaces(FaultScope scope) {
+    return keyspaceNames(scope);
+  }
+
+  static List<String> keyspaceNames(FaultScope scope) {
+    return scope.find(StoreSettings.class).stream()
+        .flatMap(store -> store.keyspaces().stream())
+        .map(StoreSettings.Keyspace::name)
+        .toList();
+  }
+
+  static Releases releases(FaultScope scope) {
+    return scope
+        .find(StoreSettings.class)
+        .map(store -> new Releases(store.software().releases()))
+        .orElse(Releases.ALIKE);
+  }
+
+  @Override
+  public Optional<String> checkVersion(Version version, FaultScope scope) {
+    Releases releases = releases(scope);
+    return releases
+        .refusal(version)
+        .map(
+            unknown ->
+                "must be one of store.versions (%s), got %s".formatted(releases.names(), version));
+  }
+
+  @Override
+  public List<FaultType<?>> faults() {
+    return Stream.concat(StoreFaults.ALL.stream(), DeployFaults.ALL.stream()).toList();
+  }
+
+  @Override
+  public boolean supports(Set<Untruth> behaviors) {
+    return !behaviors.contains(Untruth.VOTE);
+  }
+
+  @Override
+  public List<NodeId> selectByzantine(NodeSelector selector, Choices choices) {
+    return choices.ofRole(ROLE, selector, StoreReason.NO_STORES_TO_LIE, StoreReason.CANNOT_LIE);
+  }
+
+  @Override
+  public Deployment deploy(Cluster cluster) {
+    return new StoreDeployment(this, cluster);
+  }
+
+  @Override
+  public List<Labels> failureSeries(Scenario scenario, String node) {
+    return scenario.topology().withRole(ROLE).stream()
+        .map(member -> Labels.of(Labels.NAME, "quarantined_node", "node", member.id().name()))
+        .toList();
+  }
+
+  @Override
+  public Footprint footprint() {
+    return new Footprint() {
+      @Override
+      public double series(double servers) {
+        return 70 * servers;
+      }
+
+      @Override
+      public long fixedBytes(Scenario scenario) {
+        return 60L
+            * scenario.topology().withRole(ROLE).size()
+            * scenario.machinery().store().vnodes();
+      }
+
+      /** Nodes connect as gossip and requests need it. */
+      @Override
+      public double peerBytes(double servers, double requests) {
+        double pairs = servers * servers;
+        return 20 * pairs
+            + CONNECTION_BYTES
+                * Footprint.distinct(pairs, 6 * requests + 3 * servers * START_SECONDS);
+      }
+
+      @Override
+      public double workloadBytes(Load load) {
+        return load.checkerBytes()
+            + load.rows() * 1_400
+            + load.sessionKeys() * 140
+            + Math.min(load.writes(), 100_000) * 600;
+      }
+    };
+  }
+
+  @Override
+  public Optional<LogLine> logLine(TraceEvent event) {
+    return StoreLines.of(event);
+  }
+
+  @Override
+  public TableAgent tableAgent(SiteTables site) {
+    return new ConflictTable(site.clocks(), site.writes());
+  }
+
+  @Override
+  public void readWrites(WriteReader reader, MessageDelivered event, long atNanos) {
+    WireMessage message =
+        event.message() instanceof StoreMessage.Encoded encoded
+            ? encoded.message()
+            : event.message();
+    if (message instanceof StoreMessage.Mutate mutate && mutate.cause() == Cause.WRITE) {
+      reader.onCopySent(event, mutate.id(), mutate.keyed().key(), atNanos);
+    } else if (message instanceof StoreMessage.Mutated done
+        && done.isStored()
+        && done.cause() == Cause.WRITE) {
+      reader.onCopyStored(event, done.id(), atNanos);
+    } else if (message instanceof StoreMessage.Forward forward) {
+      reader.onRequest(event, forward.id(), forward.request());
+    } else if (message instanceof StoreMessage.Forwarded back) {
+      reader.onResponse(event, back.id(), back.response());
+    }
+  }
+
+  @Override
+  public Optional<String> evictCommand(NodeId node, boolean isForced) {
+    return Optional.of("chaos node quarantine --node " + node + (isForced ? " --force" : ""));
+  }
+
+  @Override
+  public Optional<String> rollbackCommand() {
+    return Optional.of("chaos deploy --rollback");
+  }
+}

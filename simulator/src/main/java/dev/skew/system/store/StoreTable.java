@@ -1,0 +1,292 @@
+package dev.skew.system.store;
+
+import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.ObjectShape;
+import dev.skew.rehearse.scenario.Scalars;
+import dev.skew.rehearse.scenario.Shape;
+import dev.skew.rehearse.scenario.Shapes;
+import dev.skew.rehearse.scenario.StoreSettings;
+import dev.skew.rehearse.scenario.StoreSettings.CommitLog;
+import dev.skew.rehearse.scenario.StoreSettings.Keyspace;
+import dev.skew.rehearse.scenario.StoreSettings.Merge;
+import dev.skew.rehearse.scenario.StoreSettings.Repair;
+import dev.skew.rehearse.scenario.StoreSettings.Uncertainty;
+import dev.skew.rehearse.scenario.StoreSettings.Versioning;
+import dev.skew.rehearse.scenario.Values;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The fields of {@code store}. */
+public final class StoreTable {
+
+  private static final Shape<Duration> TIMER =
+      Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
+
+  private static final Field<Keyspace, String> KEYSPACE_NAME =
+      Field.required(
+          "name",
+          Scalars.name("a name"),
+          Keyspace::name,
+          "Keyspace name; keys are prefixed with it and a colon.");
+  private static final Field<Keyspace, Versioning> VERSIONING =
+      Field.of(
+          "versioning",
+          Shapes.choice(Versioning.values()),
+          Keyspace::versioning,
+          "Scheme used to order versions of a key.");
+  private static final Field<Keyspace, Integer> REPLICAS =
+      Field.of("replicas", Scalars.count(1, 30), Keyspace::replicas, "Replication factor (N).");
+  private static final Field<Keyspace, Integer> WRITE_QUORUM =
+      Field.of(
+          "writeQuorum",
+          Scalars.count(1, 30),
+          Keyspace::writeQuorum,
+          "Write quorum (W). Defaults to a majority of replicas.");
+  private static final Field<Keyspace, Integer> READ_QUORUM =
+      Field.of(
+          "readQuorum",
+          Scalars.count(1, 30),
+          Keyspace::readQuorum,
+          "Read quorum (R). Defaults to a majority of replicas.");
+  private static final Field<Keyspace, Boolean> SLOPPY =
+      Field.of(
+          "sloppyQuorum",
+          Scalars.BOOLEAN,
+          Keyspace::sloppyQuorum,
+          "Use fallback nodes for replicas that are marked down.");
+  private static final Field<Keyspace, Boolean> COMMIT_WAIT =
+      Field.of(
+          "commitWait",
+          Scalars.BOOLEAN,
+          Keyspace::commitWait,
+          "Delay each write until its timestamp has passed on every clock.");
+  private static final Field<Keyspace, Merge> MERGE =
+      Field.of(
+          "merge",
+          Shapes.choice(Merge.values()),
+          Keyspace::merge,
+          "Sibling merge policy, applied every second. Undecidable conflicts are queued for"
+              + " an operator.");
+  private static final Field<Keyspace, Integer> MERGE_LIMIT =
+      Field.of(
+          "mergeLimit",
+          Scalars.count(2, 1_000),
+          Keyspace::mergeLimit,
+          "Maximum values in a union. Larger ones require a manual merge.");
+  private static final ObjectShape<Keyspace> KEYSPACE =
+      ObjectShape.of("keyspace", Keyspace.DEFAULT, "A set of keys that share a policy.")
+          .with(KEYSPACE_NAME)
+          .with(VERSIONING)
+          .with(REPLICAS)
+          .with(WRITE_QUORUM)
+          .with(READ_QUORUM)
+          .with(SLOPPY)
+          .with(COMMIT_WAIT)
+          .with(MERGE)
+          .with(MERGE_LIMIT)
+          .check(values -> refuseLargeQuorum(values, WRITE_QUORUM), REPLICAS, WRITE_QUORUM)
+          .check(values -> refuseLargeQuorum(values, READ_QUORUM), REPLICAS, READ_QUORUM)
+          .check(StoreTable::checkCommitWait, COMMIT_WAIT, VERSIONING)
+          .check(StoreTable::checkMerge, MERGE, VERSIONING)
+          .check(StoreTable::checkReplicas, REPLICAS)
+          .make(StoreTable::keyspace);
+
+  private static final Field<Repair, Boolean> HINTS =
+      Field.of(
+          "hintedHandoff",
+          Scalars.BOOLEAN,
+          Repair::hintedHandoff,
+          "Store hints on the coordinator for unresponsive replicas.");
+  private static final Field<Repair, Duration> HINT_WINDOW =
+      Field.of(
+          "hintWindow",
+          Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(31)),
+          Repair::hintWindow,
+          "Maximum replica downtime for which hints are stored.");
+  private static final Field<Repair, Boolean> READ_REPAIR =
+      Field.of(
+          "readRepair", Scalars.BOOLEAN, Repair::readRepair, "Repair stale replicas during reads.");
+  private static final Field<Repair, Duration> ANTI_ENTROPY =
+      Field.of(
+          "antiEntropy",
+          Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
+          Repair::antiEntropy,
+          "Interval between Merkle tree comparisons; 0s disables them.");
+  private static final Field<Repair, Duration> SUSPECT_AFTER =
+      Field.of(
+          "suspectAfter",
+          Scalars.duration(Duration.ofMillis(100), Duration.ofHours(1)),
+          Repair::suspectAfter,
+          "Time without contact before a peer is marked down.");
+  private static final ObjectShape<Repair> REPAIR =
+      ObjectShape.of("repair", Repair.DEFAULT, "Replica repair and failure detection.")
+          .with(HINTS)
+          .with(HINT_WINDOW)
+          .with(READ_REPAIR)
+          .with(ANTI_ENTROPY)
+          .with(SUSPECT_AFTER)
+          .make(
+              values ->
+                  new Repair(
+                      values.get(HINTS),
+                      values.get(HINT_WINDOW),
+                      values.get(READ_REPAIR),
+                      values.get(ANTI_ENTROPY),
+                      values.get(SUSPECT_AFTER)));
+
+  private static final Field<CommitLog, Boolean> PERIODIC =
+      Field.of(
+          "periodic",
+          Scalars.BOOLEAN,
+          CommitLog::periodic,
+          "Acknowledge writes before fsync. A power failure can lose them.");
+  private static final Field<CommitLog, Duration> PERIOD =
+      Field.of("period", TIMER, CommitLog::period, "Sync interval in periodic mode.");
+  private static final ObjectShape<CommitLog> COMMIT_LOG =
+      ObjectShape.of("commit-log", CommitLog.DEFAULT, "Commit log durability.")
+          .with(PERIODIC)
+          .with(PERIOD)
+          .make(values -> new CommitLog(values.get(PERIODIC), values.get(PERIOD)));
+
+  private static final Field<Uncertainty, Duration> ERROR =
+      Field.of(
+          "error",
+          Scalars.duration(Duration.ZERO, Duration.ofMinutes(1)),
+          Uncertainty::error,
+          "Maximum clock error right after synchronization.");
+  private static final Field<Uncertainty, Double> DRIFT =
+      Field.of(
+          "drift",
+          Scalars.rate(0, 500_000),
+          Uncertainty::driftPpm,
+          "Maximum drift between synchronizations.");
+  private static final ObjectShape<Uncertainty> UNCERTAINTY =
+      ObjectShape.of(
+              "uncertainty", Uncertainty.DEFAULT, "Clock error bounds assumed by commit-wait.")
+          .with(ERROR)
+          .with(DRIFT)
+          .make(values -> new Uncertainty(values.get(ERROR), values.get(DRIFT)));
+
+  static final Field<StoreSettings, List<Keyspace>> KEYSPACES =
+      Field.of(
+              "keyspaces",
+              Shapes.list(KEYSPACE, 1, 100),
+              StoreSettings::keyspaces,
+              "Keyspace definitions. The first is the default keyspace.")
+          .inheriting(values -> List.of()); // a keyspace has its own defaults
+  private static final Field<StoreSettings, Integer> VNODES =
+      Field.of("vnodes", Scalars.count(1, 1_024), StoreSettings::vnodes, "Ring tokens per node.");
+  private static final Field<StoreSettings, Duration> WRITE_TIMEOUT =
+      Field.of("writeTimeout", TIMER, StoreSettings::writeTimeout, "Coordinator write timeout.");
+  private static final Field<StoreSettings, Duration> READ_TIMEOUT =
+      Field.of("readTimeout", TIMER, StoreSettings::readTimeout, "Coordinator read timeout.");
+  private static final Field<StoreSettings, Repair> REPAIR_OF =
+      Field.of("repair", REPAIR, StoreSettings::repair, "Replica repair and failure detection.");
+  private static final Field<StoreSettings, CommitLog> COMMIT_LOG_OF =
+      Field.of("commitLog", COMMIT_LOG, StoreSettings::commitLog, "Commit log durability.");
+  private static final Field<StoreSettings, Uncertainty> UNCERTAINTY_OF =
+      Field.of(
+          "uncertainty",
+          UNCERTAINTY,
+          StoreSettings::uncertainty,
+          "Clock error bounds assumed by commit-wait.");
+
+  public static final ObjectShape<StoreSettings> STORE =
+      ObjectShape.of("store", StoreSettings.DEFAULT, "Quorum store settings.")
+          .with(KEYSPACES)
+          .with(VNODES)
+          .with(WRITE_TIMEOUT)
+          .with(READ_TIMEOUT)
+          .with(REPAIR_OF)
+          .with(COMMIT_LOG_OF)
+          .with(UNCERTAINTY_OF)
+          .with(ByzantineTable.BYZANTINE)
+          .with(SoftwareTable.BEACONS)
+          .with(SoftwareTable.VERSIONS)
+          .check(StoreTable::checkStore, KEYSPACES)
+          .check(ByzantineTable::checkMasking, ByzantineTable.BYZANTINE, KEYSPACES)
+          .check(SoftwareTable::refuseTwins, SoftwareTable.VERSIONS)
+          .make(
+              values ->
+                  new StoreSettings(
+                      values.get(KEYSPACES),
+                      values.get(VNODES),
+                      values.get(WRITE_TIMEOUT),
+                      values.get(READ_TIMEOUT),
+                      values.get(REPAIR_OF),
+                      values.get(COMMIT_LOG_OF),
+                      values.get(UNCERTAINTY_OF),
+                      values.get(ByzantineTable.BYZANTINE),
+                      SoftwareTable.software(values)));
+
+  private StoreTable() {}
+
+  private static Keyspace keyspace(Values values) {
+    int replicas = values.get(REPLICAS);
+    int majority = replicas / 2 + 1;
+    return new Keyspace(
+        values.get(KEYSPACE_NAME),
+        values.get(VERSIONING),
+        replicas,
+        values.isGiven(WRITE_QUORUM) ? values.get(WRITE_QUORUM) : majority,
+        values.isGiven(READ_QUORUM) ? values.get(READ_QUORUM) : majority,
+        values.get(SLOPPY),
+        values.get(COMMIT_WAIT),
+        values.get(MERGE),
+        values.get(MERGE_LIMIT));
+  }
+
+  private static void refuseLargeQuorum(Values values, Field<Keyspace, Integer> quorum) {
+    if (values.isGiven(quorum) && values.get(quorum) > values.get(REPLICAS)) {
+      values.reject(
+          quorum,
+          "must be at most the number of replicas, %d, got %d"
+              .formatted(values.get(REPLICAS), values.get(quorum)));
+    }
+  }
+
+  private static void checkReplicas(Values values) {
+    values
+        .place()
+        .later(
+            names -> {
+              long stores = names.withRole(StoreSystem.ROLE).size();
+              if (names.certain() && stores > 0 && values.get(REPLICAS) > stores) {
+                values.reject(
+                    REPLICAS,
+                    "must be at most the number of store nodes, %d, got %d"
+                        .formatted(stores, values.get(REPLICAS)));
+              }
+            });
+  }
+
+  private static void checkCommitWait(Values values) {
+    if (values.get(COMMIT_WAIT) && !values.get(VERSIONING).isByTimestamp()) {
+      values.reject(
+          COMMIT_WAIT,
+          "requires versioning last-write-wins, hlc or db-timestamp, got "
+              + values.get(VERSIONING).label());
+    }
+  }
+
+  private static void checkMerge(Values values) {
+    if (values.get(MERGE) != Merge.MANUAL && values.get(VERSIONING) != Versioning.VECTOR_CLOCK) {
+      values.reject(
+          MERGE,
+          "requires versioning vector-clock; "
+              + values.get(VERSIONING).label()
+              + " does not keep siblings");
+    }
+  }
+
+  private static void checkStore(Values values) {
+    Set<String> seen = new HashSet<>();
+    for (Keyspace keyspace : values.get(KEYSPACES)) {
+      if (!seen.add(keyspace.name())) {
+        values.reject(KEYSPACES, "duplicate keyspace \"" + keyspace.name() + "\"; remove one");
+      }
+    }
+  }
+}

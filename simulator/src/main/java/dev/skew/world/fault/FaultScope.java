@@ -1,0 +1,31 @@
+package dev.skew.world.fault;
+
+import dev.skew.world.fault.FaultTargets.Member;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/** What a fault can refer to: a running cluster, or the one that a scenario file describes. */
+public interface FaultScope {
+
+  /** Everything with an address, clients too, in the order of {@link NodeId}. */
+  List<Member> members();
+
+  /** The node that the selector {@code leader} means. */
+  Optional<NodeId> leader();
+
+  /** The names of the workloads; empty if they are unknown. */
+  List<String> workloads();
+
+  /** A system's valid scenario section or, in a running cluster, its deployment. */
+  <T> Optional<T> find(Class<T> type);
+
+  /** False if errors in the topology may have hidden members. */
+  default boolean isTopologyValid() {
+    return true;
+  }
+
+  default List<Member> withRole(String role) {
+    return members().stream().filter(member -> member.role().equals(role)).toList();
+  }
+}

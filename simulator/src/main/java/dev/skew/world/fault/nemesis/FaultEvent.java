@@ -1,0 +1,117 @@
+package dev.skew.world.fault.nemesis;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.TraceFields;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+
+/** What the nemesis leaves in the trace. */
+public sealed interface FaultEvent extends TraceEvent {
+
+  /** The timeline entry's name, or the operator's command id. */
+  String entry();
+
+  /** What was done, or was to be done. */
+  FaultCommand command();
+
+  /** The command as an operator types it. */
+  default String line() {
+    return FaultGrammar.render(command());
+  }
+
+  /** A fault began on the nodes that were chosen. */
+  record Injected(String entry, FaultCommand command, List<NodeId> nodes) implements FaultEvent {
+
+    public Injected {
+      nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public String kind() {
+      return "fault-injected";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("entry", entry).put("command", line()).put("nodes", names(nodes));
+    }
+  }
+
+  /** A fault ended, by itself or because someone ended it. */
+  record Cleared(String entry, FaultCommand command, List<NodeId> nodes) implements FaultEvent {
+
+    public Cleared {
+      nodes = List.copyOf(nodes);
+    }
+
+    @Override
+    public String kind() {
+      return "fault-cleared";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("entry", entry).put("command", line()).put("nodes", names(nodes));
+    }
+  }
+
+  /** A command could not be carried out. */
+  record Refused(String entry, FaultCommand command, Reason cause) implements FaultEvent {
+
+    public Refused(String entry, FaultCommand command, String reason) {
+      this(entry, command, Reason.verbatim(reason));
+    }
+
+    public String reason() {
+      return cause.text();
+    }
+
+    @Override
+    public String kind() {
+      return "fault-refused";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("entry", entry).put("command", line()).putReason("reason", cause);
+    }
+  }
+
+  /**
+   * What the tool said with which an operator acted.
+   *
+   * @param done whether it did what it was told
+   */
+  record Answered(String entry, FaultCommand command, boolean done, Reason reply)
+      implements FaultEvent {
+
+    public Answered(String entry, FaultCommand command, boolean done, String answer) {
+      this(entry, command, done, Reason.verbatim(answer));
+    }
+
+    public String answer() {
+      return reply.text();
+    }
+
+    @Override
+    public String kind() {
+      return done ? "act-done" : "act-failed";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("entry", entry).put("command", line()).putReason("answer", reply);
+    }
+  }
+
+  private static String names(List<NodeId> nodes) {
+    StringBuilder names = new StringBuilder();
+    for (NodeId node : nodes) {
+      names.append(names.isEmpty() ? "" : ",").append(node.name());
+    }
+    return names.toString();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.skew.world.fault.nemesis;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.Seed;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.SelectionRefusedException;
+import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells before a run what no run could carry out. */
+public final class Feasibility {
+
+  private Feasibility() {}
+
+  /** Why the commands of a script cannot be applied; empty if they can. */
+  public static List<String> refusals(FaultScript script, FaultScope scope) {
+    List<Reason> refusals = new ArrayList<>();
+    for (FaultScript.Step step : script.steps()) {
+      FaultCommand command = step.command();
+      if (scope.isTopologyValid() && !Choices.dependsOnLeader(command.nodes())) {
+        preflight(command, new Choices(scope, new Seed(0).random())).ifPresent(refusals::add);
+      }
+      FaultTypes.of(command.fault()).runValidation(command.fault(), scope).ifPresent(refusals::add);
+    }
+    return refusals.stream().map(Reason::text).toList();
+  }
+
+  private static Optional<Reason> preflight(FaultCommand command, Choices choices) {
+    try {
+      return FaultTypes.of(command.fault())
+          .runPreflight(command.fault(), choices.of(command), choices);
+    } catch (SelectionRefusedException refused) {
+      return Optional.of(refused.reason());
+    }
+  }
+}

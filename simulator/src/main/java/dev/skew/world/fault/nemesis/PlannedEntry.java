@@ -1,0 +1,54 @@
+package dev.skew.world.fault.nemesis;
+
+import dev.skew.kernel.Seed;
+import dev.skew.world.fault.TimelineEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * A timeline entry as the run of a certain seed has it.
+ *
+ * @param name of its stream of chance and in its trace events; unique within its timeline
+ * @param stream from which it draws everything
+ * @param beginsNanos when it begins for the first time, drawn from its window
+ */
+public record PlannedEntry(TimelineEntry entry, String name, Seed stream, long beginsNanos) {
+
+  /** A whole timeline, in its own order. */
+  public static List<PlannedEntry> of(List<TimelineEntry> timeline, Seed seed) {
+    Map<String, Integer> twins = new HashMap<>();
+    List<PlannedEntry> planned = new ArrayList<>();
+    for (TimelineEntry entry : timeline) {
+      String name = EntryNames.of(entry);
+      int twin = twins.merge(name, 1, Integer::sum);
+      planned.add(planned(entry, twin == 1 ? name : name + " #" + twin, seed));
+    }
+    return planned;
+  }
+
+  private static PlannedEntry planned(TimelineEntry entry, String name, Seed seed) {
+    Seed stream = seed.fork("timeline", name);
+    long from = entry.window().from().toNanos();
+    long width = entry.window().to().toNanos() - from;
+    long begins = width == 0 ? from : from + stream.fork("window", "").random().nextLong(width + 1);
+    return new PlannedEntry(entry, name, stream, begins);
+  }
+
+  /** Its first beginning at or after an instant; empty when there is none. */
+  public OptionalLong nextNanos(long fromNanos) {
+    if (beginsNanos >= fromNanos) {
+      return OptionalLong.of(beginsNanos);
+    }
+    TimelineEntry.Repeat repeat = entry.repeat();
+    if (repeat == null) {
+      return OptionalLong.empty();
+    }
+    long everyNanos = repeat.every().toNanos();
+    long missed = (fromNanos - beginsNanos + everyNanos - 1) / everyNanos;
+    long next = beginsNanos + missed * everyNanos;
+    return next <= repeat.until().toNanos() ? OptionalLong.of(next) : OptionalLong.empty();
+  }
+}

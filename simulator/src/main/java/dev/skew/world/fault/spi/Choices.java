@@ -1,0 +1,92 @@
+package dev.skew.world.fault.spi;
+
+import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.ReasonCode;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.FaultTargets.Member;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.NodeSelector.Group;
+import dev.skew.world.fault.SelectionRefusedException;
+import dev.skew.world.topology.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** What one line has chosen: commands of a line that name the same nodes mean the same nodes. */
+public final class Choices {
+
+  private final FaultScope scope;
+  private final RandomSource random;
+  private final Map<NodeSelector, List<NodeId>> chosen = new HashMap<>();
+
+  public Choices(FaultScope scope, RandomSource random) {
+    this.scope = scope;
+    this.random = random;
+  }
+
+  public FaultScope scope() {
+    return scope;
+  }
+
+  /** The nodes of a command, as its declaration selects them. */
+  public List<NodeId> of(FaultCommand command) {
+    List<NodeId> nodes =
+        FaultTypes.of(command.fault()).nodes(command.fault(), command.nodes(), this);
+    NodeSelector.require(command.require(), nodes, scope.members());
+    return nodes;
+  }
+
+  /** Selects among all members, once per line. */
+  public List<NodeId> of(NodeSelector selector) {
+    return chosen.computeIfAbsent(selector, absent -> among(scope.members(), selector));
+  }
+
+  public List<NodeId> among(List<Member> candidates, NodeSelector selector) {
+    return selector.choose(candidates, scope.leader(), random);
+  }
+
+  /** Selects among the eligible members, and refuses any other that is named. */
+  public List<NodeId> only(
+      List<Member> eligible, NodeSelector selector, Function<Member, Reason> refusal) {
+    boolean named = selector.amount() instanceof NodeSelector.Named;
+    List<NodeId> nodes = among(named ? scope.members() : eligible, selector);
+    for (Member member : scope.members()) {
+      if (nodes.contains(member.id()) && !eligible.contains(member)) {
+        throw new SelectionRefusedException(refusal.apply(member));
+      }
+    }
+    return nodes;
+  }
+
+  /**
+   * Selects among the members of a role.
+   *
+   * @param ifNone takes the role
+   * @param ifOther takes the name and role of a named node that has another role
+   */
+  public List<NodeId> ofRole(
+      String role, NodeSelector selector, ReasonCode ifNone, ReasonCode ifOther) {
+    return only(require(role, ifNone), selector, other -> ifOther.with(other.id(), other.role()));
+  }
+
+  /** The members of a role; refuses the command if there are none. */
+  public List<Member> require(String role, ReasonCode ifNone) {
+    List<Member> members = scope.withRole(role);
+    if (members.isEmpty()) {
+      throw new SelectionRefusedException(ifNone.with(role));
+    }
+    return members;
+  }
+
+  /** Whether a selection can fail with one leader and succeed with another. */
+  public static boolean dependsOnLeader(NodeSelector nodes) {
+    boolean relative =
+        nodes.amount() == Group.LEADER
+            || nodes.amount() == Group.FOLLOWER
+            || nodes.amount() == Group.FOLLOWERS;
+    return relative && nodes.region() != null;
+  }
+}

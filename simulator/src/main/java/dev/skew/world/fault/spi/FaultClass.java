@@ -1,0 +1,164 @@
+package dev.skew.world.fault.spi;
+
+import java.util.List;
+
+/**
+ * What can be wrong, in the words of an engineer who sees it from outside. The constants apply to
+ * any system; a system can add its own.
+ *
+ * @param order its position in lists and reports
+ * @param whereToLook the first hint of a drill
+ * @param alerts the built-in alerts that such a fault triggers
+ * @param aliases other words that a claim may use
+ */
+public record FaultClass(
+    int order, String label, String whereToLook, List<String> alerts, List<String> aliases) {
+
+  private static final List<String> LATENCY_ALERTS =
+      List.of("LatencyHigh", "TimeoutEffectivenessLow", "WriteQuorumFailures");
+  private static final List<String> STORM_ALERTS =
+      List.of("RetryStorm", "LatencyHigh", "TimeoutEffectivenessLow");
+
+  public static final FaultClass PARTITION =
+      new FaultClass(
+          10,
+          "partition",
+          "ask every member who leads (etcdctl endpoint status --cluster), and compare the answers",
+          List.of(
+              "MemberWithoutLeader",
+              "ForkDetected",
+              "SplitBrainActive",
+              "WriteQuorumFailures",
+              "MessageLossElevated"),
+          "split-brain",
+          "network-partition",
+          "isolation");
+  public static final FaultClass DELAY =
+      new FaultClass(
+          20,
+          "delay",
+          "check tail latency between nodes (dashboard message-flow)",
+          LATENCY_ALERTS,
+          "latency",
+          "slow-network",
+          "bandwidth");
+  public static final FaultClass LOSS =
+      new FaultClass(
+          30,
+          "message-loss",
+          "compare messages sent with messages received (dashboard message-flow)",
+          List.of("MessageLossElevated"),
+          "loss",
+          "packet-loss",
+          "corruption");
+  public static final FaultClass DUPLICATES =
+      new FaultClass(
+          40,
+          "duplicates",
+          "check for duplicate messages (dashboard message-flow)",
+          LATENCY_ALERTS,
+          "duplication");
+  public static final FaultClass REORDERING =
+      new FaultClass(
+          50,
+          "reordering",
+          "check retransmissions (dashboard message-flow)",
+          LATENCY_ALERTS,
+          "reorder");
+  public static final FaultClass CLOCK =
+      new FaultClass(
+          60,
+          "clock-skew",
+          "compare the clocks of all nodes (dashboard clock-skew, ntpq -p)",
+          List.of("ClockSkewHigh", "ClockNotSynchronised", "ClockDriftTrending"),
+          "clock",
+          "skew",
+          "drift",
+          "ntp",
+          "time-jump",
+          "leap-second");
+  public static final FaultClass VERSIONS =
+      new FaultClass(
+          70,
+          "mixed-versions",
+          "compare the deployed versions (dashboard truth-health, kubectl get pods)",
+          List.of("VersionSkew"),
+          "versions",
+          "version-skew",
+          "deploy");
+  public static final FaultClass LIAR =
+      new FaultClass(
+          80,
+          "lying-node",
+          "check for conflicting responses between nodes (dashboard truth-health)",
+          List.of("ByzantineNode"),
+          "liar",
+          "byzantine",
+          "lie");
+  public static final FaultClass CRASH =
+      new FaultClass(
+          110,
+          "crash",
+          "check for targets that are down or restarted recently (promql up)",
+          List.of("MemberWithoutLeader", "WriteQuorumFailures", "ReplicationStopped"),
+          "down",
+          "restart",
+          "power");
+  public static final FaultClass PAUSE =
+      new FaultClass(
+          120,
+          "pause",
+          "check for a process that is running but unresponsive",
+          LATENCY_ALERTS,
+          "frozen",
+          "gc",
+          "hang");
+  public static final FaultClass SLOW_NODE =
+      new FaultClass(130, "slow-node", "compare CPU usage across nodes", LATENCY_ALERTS, "cpu");
+  public static final FaultClass DISK =
+      new FaultClass(
+          140,
+          "disk",
+          "compare fsync latency across nodes",
+          LATENCY_ALERTS,
+          "slow-disk",
+          "full-disk",
+          "disk-full");
+  public static final FaultClass OVERLOAD =
+      new FaultClass(
+          150,
+          "overload",
+          "compare the request rate with its earlier level (dashboard retry-storm)",
+          STORM_ALERTS,
+          "load");
+  public static final FaultClass SLOW_SERVICE =
+      new FaultClass(
+          160,
+          "slow-service",
+          "check latency at each hop of the call chain (dashboard timeouts)",
+          STORM_ALERTS);
+  public static final FaultClass FAILING_SERVICE =
+      new FaultClass(
+          170,
+          "failing-service",
+          "trace a failed request to the first service that returns an error",
+          STORM_ALERTS,
+          "errors");
+  public static final FaultClass RETRY_STORM =
+      new FaultClass(
+          180,
+          "retry-storm",
+          "compare attempts with requests (dashboard retry-storm)",
+          STORM_ALERTS,
+          "storm",
+          "retries");
+
+  public FaultClass(
+      int order, String label, String whereToLook, List<String> alerts, String... aliases) {
+    this(order, label, whereToLook, alerts, List.of(aliases));
+  }
+
+  boolean isCalled(String word) {
+    return label.equals(word) || aliases.contains(word);
+  }
+}

@@ -1,0 +1,23 @@
+package dev.skew.world.fault.spi;
+
+import dev.skew.world.fault.Fault;
+import dev.skew.world.plugin.Plugin;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** A system that declares faults or operator actions. */
+public interface FaultProvider extends Plugin {
+
+  default List<FaultType<?>> faults() {
+    return List.of();
+  }
+
+  /**
+   * Parsers of host commands such as {@code tc}, by name, in a stable order. Each reads the words
+   * after the name, and throws {@link IllegalArgumentException} with the correct usage.
+   */
+  default Map<String, Function<Words, List<Fault>>> hostCommands() {
+    return Map.of();
+  }
+}

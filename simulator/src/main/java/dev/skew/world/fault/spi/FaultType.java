@@ -1,0 +1,202 @@
+package dev.skew.world.fault.spi;
+
+import dev.skew.kernel.Reason;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The one declaration of a fault or operator action. Parsing, help, the reference, validation,
+ * execution, drills and fault search all derive from it.
+ *
+ * <p>Start with {@link #of}, declare the syntax, end it with {@code make}, then add the behavior. A
+ * declaration is shared by all runs, so it must hold no state.
+ */
+public final class FaultType<F extends Fault> {
+
+  private final Verb<F> verb;
+  private final List<SearchEntry> searchEntries = new ArrayList<>();
+  private Selection<F> selection;
+  private BiFunction<F, FaultScope, Optional<Reason>> validation =
+      (fault, scope) -> Optional.empty();
+  private Preflight<F> preflight = (fault, nodes, choices) -> Optional.empty();
+  private Function<ActiveFault<F>, Optional<Reason>> refusal = active -> Optional.empty();
+  private Consumer<ActiveFault<F>> apply = active -> {};
+  private Consumer<ActiveFault<F>> undo = active -> {};
+  private Predicate<F> isAtOnce = fault -> false;
+  private List<FaultClass> classes = List.of();
+  private Function<F, List<FaultClass>> classification = fault -> classes;
+  private Function<F, String> place = fault -> "";
+  private boolean isAnswered;
+
+  /** Chooses the nodes of a command, or throws {@link SelectionRefusedException}. */
+  @FunctionalInterface
+  public interface Selection<F> {
+    List<NodeId> select(F fault, NodeSelector selector, Choices choices);
+  }
+
+  /** Says why no run could apply a fault to the nodes that were chosen. */
+  @FunctionalInterface
+  public interface Preflight<F> {
+    Optional<Reason> check(F fault, List<NodeId> nodes, Choices choices);
+  }
+
+  FaultType(Verb<F> verb) {
+    this.verb = verb;
+    this.selection =
+        (fault, selector, choices) ->
+            verb.nodes() == Verb.Nodes.NONE ? List.of() : choices.of(selector);
+  }
+
+  /** Starts the declaration of {@code chaos GROUP NAME}; the group may be empty. */
+  public static <F extends Fault> Verb.Builder<F> of(String group, String name, Class<F> type) {
+    return new Verb.Builder<>(group, name, type);
+  }
+
+  /** Replaces the default, which selects among all servers. */
+  public FaultType<F> select(Selection<F> how) {
+    selection = how;
+    return this;
+  }
+
+  /** Checks the names in a command, both in a scenario file and when it is injected. */
+  public FaultType<F> validate(BiFunction<F, FaultScope, Optional<Reason>> how) {
+    validation = how;
+    return this;
+  }
+
+  /** Adds a check that runs only when a scenario file is read. */
+  public FaultType<F> preflight(Preflight<F> how) {
+    preflight = how;
+    return this;
+  }
+
+  /** Adds a check of the running cluster, which must change nothing. */
+  public FaultType<F> refuse(Function<ActiveFault<F>, Optional<Reason>> how) {
+    refusal = how;
+    return this;
+  }
+
+  public FaultType<F> apply(Consumer<ActiveFault<F>> how) {
+    apply = how;
+    return this;
+  }
+
+  /** Runs when the fault ends, and is no longer listed as active. */
+  public FaultType<F> undo(Consumer<ActiveFault<F>> how) {
+    undo = how;
+    return this;
+  }
+
+  /** Both applies and undoes, by deriving the state from the faults that are active. */
+  public FaultType<F> reconcile(Consumer<ActiveFault<F>> how) {
+    return apply(how).undo(how);
+  }
+
+  /** Makes some forms of a lasting fault one-time actions. */
+  public FaultType<F> atOnceIf(Predicate<F> condition) {
+    isAtOnce = condition;
+    return this;
+  }
+
+  /** Makes the shell wait for {@link ActiveFault#answer}. */
+  public FaultType<F> answered() {
+    isAnswered = true;
+    return this;
+  }
+
+  /** The classes that identify it in a drill, the exact one first. */
+  public FaultType<F> drill(FaultClass... accepted) {
+    classes = List.of(accepted);
+    return this;
+  }
+
+  /** Other classes for the forms of the fault that meet a condition; none if they are harmless. */
+  public FaultType<F> drillIf(Predicate<F> condition, FaultClass... accepted) {
+    classification = fault -> condition.test(fault) ? List.of(accepted) : classes;
+    return this;
+  }
+
+  /** The group of nodes that a drill attributes it to, for a fault that selects none. */
+  public FaultType<F> locatedAt(Function<F, String> group) {
+    place = group;
+    return this;
+  }
+
+  /** Lets {@code skew search} try it. */
+  public FaultType<F> search(SearchEntry... entries) {
+    searchEntries.addAll(List.of(entries));
+    return this;
+  }
+
+  public Verb<F> verb() {
+    return verb;
+  }
+
+  public List<SearchEntry> searchEntries() {
+    return List.copyOf(searchEntries);
+  }
+
+  public boolean isAnswered() {
+    return isAnswered;
+  }
+
+  public String placeOf(F fault) {
+    return place.apply(fault);
+  }
+
+  /** Whether the fault is listed as active once the command is applied. */
+  public boolean staysActive(FaultCommand command) {
+    return switch (verb.lifetime()) {
+      case LASTING -> !isAtOnce.test(verb.type().cast(command.fault()));
+      case IF_TIMED -> command.duration().isPresent();
+      case UNTIL_DONE -> true;
+      case AT_ONCE -> false;
+    };
+  }
+
+  public Optional<Reason> runValidation(F fault, FaultScope scope) {
+    return validation.apply(fault, scope);
+  }
+
+  public Optional<Reason> runPreflight(F fault, List<NodeId> nodes, Choices choices) {
+    return preflight.check(fault, nodes, choices);
+  }
+
+  public Optional<Reason> refusal(ActiveFault<F> active) {
+    return runValidation(active.fault(), active.targets()).or(() -> refusal.apply(active));
+  }
+
+  public void runApply(ActiveFault<F> active) {
+    apply.accept(active);
+  }
+
+  public void runUndo(ActiveFault<F> active) {
+    undo.accept(active);
+  }
+
+  List<NodeId> nodes(F fault, NodeSelector selector, Choices choices) {
+    return selection.select(fault, selector, choices);
+  }
+
+  boolean isInstantaneous(F fault) {
+    return !verb.lasts() || isAtOnce.test(fault);
+  }
+
+  List<FaultClass> classes() {
+    return classes;
+  }
+
+  List<FaultClass> classify(F fault) {
+    return classification.apply(fault);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.skew.world.fault.spi;
+
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.plugin.Plugins;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** All declared faults, in the order of the help. */
+public final class FaultTypes {
+
+  private static final List<FaultType<?>> ALL =
+      Plugins.unique(
+          "fault",
+          Plugins.of(FaultProvider.class).stream()
+              .<FaultType<?>>flatMap(each -> each.faults().stream())
+              .toList(),
+          type -> type.verb().call());
+
+  private FaultTypes() {}
+
+  public static List<FaultType<?>> all() {
+    return ALL;
+  }
+
+  public static List<Verb<?>> verbs() {
+    return ALL.stream().<Verb<?>>map(FaultType::verb).toList();
+  }
+
+  /** The declaration of a fault. */
+  @SuppressWarnings("unchecked") // the declaration is for the class of this fault
+  public static <F extends Fault> FaultType<F> of(F fault) {
+    for (FaultType<?> type : ALL) {
+      if (type.verb().type() == fault.getClass()) {
+        return (FaultType<F>) type;
+      }
+    }
+    throw new IllegalArgumentException("no system declares the fault " + fault);
+  }
+
+  /** Whether a command acts once and leaves nothing to clear. */
+  public static boolean isInstantaneous(FaultCommand command) {
+    return of(command.fault()).isInstantaneous(command.fault());
+  }
+
+  /** The drill classes of a fault, the exact one first; none if it makes nothing worse. */
+  public static List<FaultClass> classify(Fault fault) {
+    return fault.isRemedy() ? List.of() : of(fault).classify(fault);
+  }
+
+  /** The classes that a trainee can claim. */
+  public static List<FaultClass> classes() {
+    return ALL.stream()
+        .flatMap(type -> type.classes().stream())
+        .distinct()
+        .sorted(Comparator.comparingInt(FaultClass::order))
+        .toList();
+  }
+
+  /** The class with this label or alias. */
+  public static Optional<FaultClass> classNamed(String word) {
+    return classes().stream().filter(each -> each.isCalled(word)).findFirst();
+  }
+}

@@ -1,0 +1,178 @@
+package dev.skew.world.fault.spi;
+
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultCommand.Require;
+import dev.skew.world.fault.NodeSelector;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A command of the grammar: what it is called, what it takes, and how it becomes a fault and back.
+ *
+ * @param group as {@code network}, empty for a command without verbs
+ * @param name as {@code partition}
+ * @param nodes whether it says on which nodes
+ * @param who the flag with which it says so
+ * @param filtered whether it accepts {@code --role}, {@code --region} and {@code --require}
+ * @param lifetime how long the fault stays active
+ */
+public record Verb<F extends Fault>(
+    String group,
+    String name,
+    Class<F> type,
+    String summary,
+    Nodes nodes,
+    Flag<NodeSelector> who,
+    boolean filtered,
+    Lifetime lifetime,
+    List<Binding<F, ?>> bindings,
+    Function<Arguments, F> make) {
+
+  public static final Flag<NodeSelector> NODES =
+      Flag.nodes(
+          "nodes",
+          null,
+          "target nodes: 40%, 2, etcd-0,etcd-1, leader, follower, followers,"
+              + " minority, majority, all, role:store, region:eu-west");
+
+  public static final Flag<String> ROLE = Flag.name("role", "select only nodes of this role");
+
+  public static final Flag<String> REGION = Flag.name("region", "select only nodes in this region");
+
+  public static final Flag<Require> REQUIRE =
+      Flag.choice(
+          "require",
+          Require.values(),
+          Require::label,
+          Require.ANY,
+          "require a minority or majority of each selected role");
+
+  public static final Flag<Duration> DURATION =
+      Flag.duration("duration", null, "time until it is cleared (default: no limit)");
+
+  /** Whether a command says on which nodes. */
+  public enum Nodes {
+    /** It must. */
+    NEEDED,
+    /** It may; otherwise it is about all. */
+    ALL,
+    /** There is nothing to say. */
+    NONE
+  }
+
+  /** How long a fault stays active after it is applied. */
+  public enum Lifetime {
+    /** Until its duration ends or it is cleared. */
+    LASTING,
+    /** Only if the command has a duration. */
+    IF_TIMED,
+    /** Until it ends itself; the command takes no duration. */
+    UNTIL_DONE,
+    /** Not at all. */
+    AT_ONCE
+  }
+
+  /** Whether the command takes a duration. */
+  public boolean lasts() {
+    return lifetime == Lifetime.LASTING || lifetime == Lifetime.IF_TIMED;
+  }
+
+  /** A flag and where a fault keeps its value. */
+  public record Binding<F, T>(Flag<T> flag, Function<F, T> get) {
+
+    void write(F fault, StringBuilder line) {
+      T value = get.apply(fault);
+      if (value.equals(flag.fallback())) {
+        return;
+      }
+      line.append(" --").append(flag.name());
+      if (!flag.isSwitch()) {
+        line.append(' ').append(flag.write().apply(value));
+      }
+    }
+  }
+
+  /** The words that call it. */
+  public String call() {
+    return ("chaos " + group + " " + name).strip().replace("  ", " ");
+  }
+
+  /** Writes the flags that are not at their fallback. */
+  public void writeFlags(Fault fault, StringBuilder line) {
+    F own = type.cast(fault);
+    bindings.forEach(binding -> binding.write(own, line));
+  }
+
+  /** Declares the syntax of a fault. */
+  public static final class Builder<F extends Fault> {
+
+    private final String group;
+    private final String name;
+    private final Class<F> type;
+    private final List<Binding<F, ?>> bindings = new ArrayList<>();
+    private Nodes nodes = Nodes.NEEDED;
+    private Flag<NodeSelector> who = NODES;
+    private boolean filtered = true;
+    private Lifetime lifetime = Lifetime.LASTING;
+
+    Builder(String group, String name, Class<F> type) {
+      this.group = group;
+      this.name = name;
+      this.type = type;
+    }
+
+    public Builder<F> onAllNodes() {
+      nodes = Nodes.ALL;
+      return this;
+    }
+
+    public Builder<F> withoutNodes() {
+      nodes = Nodes.NONE;
+      return this;
+    }
+
+    /** Replaces the default and help of {@code --nodes}. */
+    public Builder<F> onNodes(NodeSelector fallback, String help) {
+      who = Flag.nodes("nodes", fallback, help);
+      return onAllNodes();
+    }
+
+    /** Calls the nodes by another flag. */
+    public Builder<F> on(Flag<NodeSelector> flag) {
+      who = flag;
+      filtered = false;
+      return this;
+    }
+
+    public Builder<F> atOnce() {
+      return active(Lifetime.AT_ONCE);
+    }
+
+    public Builder<F> active(Lifetime howLong) {
+      lifetime = howLong;
+      return this;
+    }
+
+    public <T> Builder<F> with(Flag<T> flag, Function<F, T> get) {
+      bindings.add(new Binding<>(flag, get));
+      return this;
+    }
+
+    public FaultType<F> make(String summary, Function<Arguments, F> make) {
+      return new FaultType<>(
+          new Verb<>(
+              group,
+              name,
+              type,
+              summary,
+              nodes,
+              who,
+              filtered,
+              lifetime,
+              List.copyOf(bindings),
+              make));
+    }
+  }
+}
