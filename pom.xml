@@ -45,6 +45,7 @@
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jmustache.version>1.16</jmustache.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
     <config.version>1.4.9</config.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.14</postgresql.version>
@@ -155,6 +156,11 @@
         <groupId>com.samskivert</groupId>
         <artifactId>jmustache</artifactId>
         <version>${jmustache.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.incident;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.skew.kernel.text.CsvSource;
+import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.kernel.text.Nodes;
 import dev.skew.kernel.text.Problems;
 import dev.skew.rehearse.incident.Fields.Field;
@@ -12,22 +14,23 @@ import java.util.Map;
 /** Reads comma-separated values (RFC 4180) whose first record names the fields. */
 final class CsvRecords {
 
-  private final String text;
-  private final Problems problems;
-  private int position;
-  private int line = 1;
-  private int lineStart;
+  /** Replaces a carriage return without a line feed, which is data here, during parsing. */
+  private static final String LONE_RETURN = "\uffff";
 
-  private CsvRecords(String text, Problems problems) {
-    this.text = text;
-    this.problems = problems;
-  }
+  private CsvRecords() {}
 
   static List<Fields> read(String text, Problems problems) {
-    CsvRecords reading = new CsvRecords(text, problems);
+    CsvSource source = CsvSource.parse(text.replaceAll("\r(?!\n)", LONE_RETURN));
+    source
+        .unterminated()
+        .ifPresent(
+            cell ->
+                problems.add(
+                    cell.line(), cell.column(), "", "unterminated quote; add the closing quote"));
+    List<List<Cell>> rows = source.records();
     List<Fields> records = new ArrayList<>();
     List<String> names =
-        reading.record().stream().map(field -> field.value().asText().strip()).toList();
+        rows.isEmpty() ? List.of() : rows.get(0).stream().map(CsvRecords::value).toList();
     if (!names.contains("datetime") && !names.contains("offset_s")) {
       problems.add(
           1,
@@ -39,16 +42,17 @@ final class CsvRecords {
                   + Nodes.shorten(String.join(",", names)));
       return records;
     }
-    while (reading.position < text.length()) {
-      List<Field> values = reading.record();
-      Field first = values.get(0);
+    for (List<Cell> values : rows.subList(1, rows.size())) {
+      Cell first = values.get(0);
       if (values.size() == names.size()) {
         Map<String, Field> fields = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
-          fields.put(names.get(i), values.get(i));
+          Cell cell = values.get(i);
+          fields.put(
+              names.get(i), new Field(cell.line(), cell.column(), TextNode.valueOf(value(cell))));
         }
         records.add(new Fields(first.line(), first.column(), fields));
-      } else if (values.size() > 1 || !first.value().asText().isBlank()) {
+      } else if (values.size() > 1 || !value(first).isEmpty()) {
         problems.add(
             first.line(),
             first.column(),
@@ -61,57 +65,7 @@ final class CsvRecords {
     return records;
   }
 
-  private List<Field> record() {
-    List<Field> fields = new ArrayList<>();
-    while (true) {
-      int itsLine = line;
-      int itsColumn = position - lineStart + 1;
-      boolean isQuoted = position < text.length() && text.charAt(position) == '"';
-      String value = isQuoted ? quoted() : plain();
-      fields.add(new Field(itsLine, itsColumn, TextNode.valueOf(value)));
-      if (position >= text.length()) {
-        return fields;
-      }
-      if (text.charAt(position++) == '\n') {
-        nextLine();
-        return fields;
-      }
-    }
-  }
-
-  private void nextLine() {
-    line++;
-    lineStart = position;
-  }
-
-  private String plain() {
-    int from = position;
-    while (position < text.length() && ",\n".indexOf(text.charAt(position)) < 0) {
-      position++;
-    }
-    return text.substring(from, position).strip();
-  }
-
-  private String quoted() {
-    int openedLine = line;
-    int openedColumn = position - lineStart + 1;
-    StringBuilder value = new StringBuilder();
-    position++;
-    while (position < text.length()) {
-      char next = text.charAt(position++);
-      if (next == '\n') {
-        nextLine();
-      }
-      if (next != '"') {
-        value.append(next);
-      } else if (position < text.length() && text.charAt(position) == '"') {
-        value.append('"');
-        position++;
-      } else {
-        return value.append(plain()).toString();
-      }
-    }
-    problems.add(openedLine, openedColumn, "", "unterminated quote; add the closing quote");
-    return value.toString();
+  private static String value(Cell cell) {
+    return cell.text().replace(LONE_RETURN, "\r").strip();
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.skew.kernel.text.BadFileException;
@@ -113,6 +114,22 @@ class TimelineTest {
         .extracting(Row::message)
         .containsExactly("one", "two", "three");
     assertThat(found.remarks()).extracting(Problem::line).containsExactly(3);
+  }
+
+  @Test
+  void aCarriageReturnWithoutALineFeedDoesNotEndACsvRow() throws BadFileException {
+    Timeline.Found found =
+        Timeline.read("a.csv", "offset_s,message\r\n1,a\rb\r\r\n2,c", Instant.EPOCH);
+
+    assertThat(found.incidents().get(0).rows())
+        .extracting(Row::message)
+        .containsExactly("a\rb", "c");
+  }
+
+  @Test
+  void anUnterminatedCsvQuoteIsReportedWhereItOpens() {
+    assertThatThrownBy(() -> Timeline.read("a.csv", "offset_s,message\n1,\"a\n2,b", Instant.EPOCH))
+        .hasMessageContaining("a.csv:2:3: unterminated quote; add the closing quote");
   }
 
   @ParameterizedTest

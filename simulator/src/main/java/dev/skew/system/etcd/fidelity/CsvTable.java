@@ -1,5 +1,7 @@
 package dev.skew.system.etcd.fidelity;
 
+import dev.skew.kernel.text.CsvSource;
+import dev.skew.kernel.text.CsvSource.Cell;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,30 +26,37 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
    * are kept.
    */
   static CsvTable parse(String name, String text, List<String> required, Problems problems) {
-    Parser parser =
-        new Parser(name, text.startsWith("\ufeff") ? text.substring(1) : text, problems);
-    List<RawRecord> records = parser.records();
+    CsvSource source = CsvSource.parse(text.startsWith("\ufeff") ? text.substring(1) : text);
+    source
+        .unterminated()
+        .ifPresent(
+            cell ->
+                problems.add(name, cell.line(), "unterminated quote; the file may be truncated"));
+    List<List<Cell>> records =
+        source.records().stream()
+            .filter(cells -> cells.size() > 1 || !cells.get(0).text().isEmpty())
+            .toList();
     if (records.isEmpty()) {
       problems.add(name, 1, "the file is empty; the first line must name the columns " + required);
       return new CsvTable(name, List.of(), List.of());
     }
-    List<String> header = records.get(0).fields();
+    List<String> header = records.get(0).stream().map(Cell::text).toList();
     if (!hasAll(name, header, required, problems)) {
       return new CsvTable(name, header, List.of());
     }
     List<Row> rows = new ArrayList<>(records.size());
-    for (RawRecord record : records.subList(1, records.size())) {
-      if (record.fields().size() == header.size()) {
-        rows.add(new Row(name, record.line(), fieldsByColumn(header, record.fields())));
+    for (List<Cell> cells : records.subList(1, records.size())) {
+      int line = cells.get(0).line();
+      if (cells.size() == header.size()) {
+        rows.add(new Row(name, line, fieldsByColumn(header, cells)));
       } else {
+        boolean isLast = cells.equals(source.records().get(source.records().size() - 1));
         problems.add(
             name,
-            record.line(),
-            "expected "
-                + header.size()
-                + " fields as in the header, found "
-                + record.fields().size()
-                + (record.last() ? "; the file may be truncated" : ""));
+            line,
+            "expected %s fields as in the header, found %s%s"
+                .formatted(
+                    header.size(), cells.size(), isLast ? "; the file may be truncated" : ""));
       }
     }
     return new CsvTable(name, header, rows);
@@ -71,10 +80,10 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
     return complete;
   }
 
-  private static Map<String, String> fieldsByColumn(List<String> header, List<String> fields) {
+  private static Map<String, String> fieldsByColumn(List<String> header, List<Cell> cells) {
     Map<String, String> byColumn = new LinkedHashMap<>();
     for (int i = 0; i < header.size(); i++) {
-      byColumn.put(header.get(i), fields.get(i));
+      byColumn.put(header.get(i), cells.get(i).text());
     }
     return byColumn;
   }
@@ -145,85 +154,6 @@ record CsvTable(String name, List<String> header, List<Row> rows) {
         return least;
       }
       return number;
-    }
-  }
-
-  private record RawRecord(int line, List<String> fields, boolean last) {}
-
-  /** Splits text into records; knows nothing of headers. */
-  private static final class Parser {
-
-    private final String name;
-    private final String text;
-    private final Problems problems;
-    private int position;
-    private int line = 1;
-
-    Parser(String name, String text, Problems problems) {
-      this.name = name;
-      this.text = text;
-      this.problems = problems;
-    }
-
-    List<RawRecord> records() {
-      List<RawRecord> records = new ArrayList<>();
-      while (position < text.length()) {
-        int beginsAt = line;
-        List<String> fields = record();
-        if (fields.size() > 1 || !fields.get(0).isEmpty()) {
-          records.add(new RawRecord(beginsAt, fields, position >= text.length()));
-        }
-      }
-      return records;
-    }
-
-    private List<String> record() {
-      List<String> fields = new ArrayList<>();
-      while (true) {
-        fields.add(position < text.length() && text.charAt(position) == '"' ? quoted() : plain());
-        if (position >= text.length()) {
-          return fields;
-        }
-        char end = text.charAt(position++);
-        if (end == '\r' && position < text.length() && text.charAt(position) == '\n') {
-          position++;
-        }
-        if (end != ',') {
-          line++;
-          return fields;
-        }
-      }
-    }
-
-    private String plain() {
-      int from = position;
-      while (position < text.length() && ",\r\n".indexOf(text.charAt(position)) < 0) {
-        position++;
-      }
-      return text.substring(from, position);
-    }
-
-    private String quoted() {
-      int openedAt = line;
-      StringBuilder value = new StringBuilder();
-      position++;
-      while (position < text.length()) {
-        char next = text.charAt(position++);
-        if (next == '\n') {
-          line++;
-        }
-        if (next != '"') {
-          value.append(next);
-        } else if (position < text.length() && text.charAt(position) == '"') {
-          value.append('"');
-          position++;
-        } else {
-          value.append(plain());
-          return value.toString();
-        }
-      }
-      problems.add(name, openedAt, "unterminated quote; the file may be truncated");
-      return value.toString();
     }
   }
 }
