@@ -1,31 +1,36 @@
 package dev.skew.rehearse.review;
 
+import com.samskivert.mustache.Mustache;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
 
-/** What all pages for people have in common: they need nothing from elsewhere. */
+/** Renders HTML from Mustache templates, which escape all values. */
 public final class HtmlPage {
-
-  private static final String STYLE = read("review.css");
 
   private HtmlPage() {}
 
-  /** Everything up to the first heading, within an open {@code main}. */
-  public static String head(String title) {
-    return """
-        <!doctype html>
-        <html lang="en">
-        <meta charset="utf-8">
-        <meta name="viewport" content="width=device-width">
-        <title>%s</title>
-        <style>
-        %s</style>
-        <main>
-        """
-        .formatted(escaped(title), STYLE);
+  /** A self-contained report: the common head and styles, then a template within {@code main}. */
+  public static String report(String title, Class<?> owner, String template, Object values) {
+    return render(HtmlPage.class, "head.mustache", Map.of("title", title))
+        + render(owner, template, values);
+  }
+
+  /** Renders a template. It and its partials are resources in the package of {@code owner}. */
+  public static String render(Class<?> owner, String template, Object values) {
+    try (Reader source = open(owner, template)) {
+      return Mustache.compiler()
+          .withEscaper(HtmlPage::escaped)
+          .withLoader(partial -> open(owner, partial))
+          .compile(source)
+          .execute(values);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Text that means itself, in an element or in an attribute. */
@@ -36,11 +41,8 @@ public final class HtmlPage {
         .replace("\"", "&quot;");
   }
 
-  private static String read(String file) {
-    try (InputStream in = Objects.requireNonNull(HtmlPage.class.getResourceAsStream(file), file)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static Reader open(Class<?> owner, String file) {
+    return new InputStreamReader(
+        Objects.requireNonNull(owner.getResourceAsStream(file), file), StandardCharsets.UTF_8);
   }
 }

@@ -2,6 +2,8 @@ package dev.skew.serve.http;
 
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.Handbook.Page;
+import dev.skew.rehearse.review.HtmlPage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,26 +44,19 @@ final class OperationsHtml {
   static String of(Handbook handbook, Page page, String folder) {
     Node document = PARSER.parse(page.markdown());
     document.accept(new Links(folder));
-    StringBuilder html =
-        new StringBuilder("<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">");
-    html.append("<title>").append(DocsPage.escaped(page.title())).append("</title>");
-    html.append("<meta name=\"viewport\" content=\"width=device-width\"><style>")
-        .append(DocsPage.style("operations.css"))
-        .append("</style>\n<body class=\"")
-        .append(page.name())
-        .append("\">\n<nav>");
-    link(html, handbook.index(), page, folder, "Index");
-    handbook.pages().forEach(each -> link(html, each, page, folder, label(each)));
-    return html.append("</nav>\n<main>\n")
-        .append(RENDERER.render(document))
-        .append("</main></html>\n")
-        .toString();
+    List<Tab> tabs = new ArrayList<>();
+    tabs.add(new Tab(handbook.index().name(), "Index", handbook.index().equals(page)));
+    handbook
+        .pages()
+        .forEach(each -> tabs.add(new Tab(each.name(), label(each), each.equals(page))));
+    return HtmlPage.render(
+        OperationsHtml.class,
+        "operations.mustache",
+        Map.of("page", page, "folder", folder, "tabs", tabs, "html", RENDERER.render(document)));
   }
 
-  private static void link(StringBuilder html, Page to, Page from, String folder, String label) {
-    html.append("<a href=\"").append(folder).append(to.name()).append('"');
-    html.append(to.equals(from) ? " aria-current=\"page\">" : ">").append(label).append("</a>");
-  }
+  /** A link in the navigation bar. */
+  record Tab(String name, String label, boolean isCurrent) {}
 
   private static String label(Page page) {
     String words = page.name().replace('-', ' ');

@@ -6,15 +6,10 @@ import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.result.Words;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Renders a run as one HTML page that loads nothing else. The template escapes all values. */
 public final class RunPage {
@@ -35,8 +30,7 @@ public final class RunPage {
 
   /** Returns the page, which ends with the command that reproduces the run. */
   public static String render(
-      Report report, String description, RunOverview overview, String reproduce)
-      throws IOException {
+      Report report, String description, RunOverview overview, String reproduce) {
     List<Bar> bars = bars(overview, report.virtualNanos());
     Map<String, Object> values = new HashMap<>(tables(report, overview));
     values.put("report", report);
@@ -51,13 +45,8 @@ public final class RunPage {
     values.put("charts", charts(overview.traffic()));
     values.put("failedCommands", overview.failedCommands());
     values.put("withoutDetections", overview.withoutDetections());
-    try (Reader template =
-        new InputStreamReader(
-            Objects.requireNonNull(RunPage.class.getResourceAsStream("run.mustache")),
-            StandardCharsets.UTF_8)) {
-      return HtmlPage.head(report.scenario() + ", seed " + report.seed())
-          + Mustache.compiler().compile(template).execute(values);
-    }
+    String title = report.scenario() + ", seed " + report.seed();
+    return HtmlPage.report(title, RunPage.class, "run.mustache", values);
   }
 
   private static List<Chart> charts(ClientTraffic traffic) {

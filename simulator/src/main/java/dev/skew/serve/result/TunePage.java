@@ -1,21 +1,14 @@
 package dev.skew.serve.result;
 
-import com.samskivert.mustache.Mustache;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.Figures;
 import dev.skew.rehearse.tune.FrontPlot;
 import dev.skew.rehearse.tune.Score.Found;
 import dev.skew.rehearse.tune.Tuning;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** A tuning report as a self-contained HTML page. */
 final class TunePage {
@@ -45,15 +38,7 @@ final class TunePage {
                     .flatMap(plan -> plan.scenarios().stream())
                     .map(each -> Map.of("name", each.name(), "text", each.text()))
                     .toList());
-    try (Reader template =
-        new InputStreamReader(
-            Objects.requireNonNull(TunePage.class.getResourceAsStream("tune.mustache")),
-            StandardCharsets.UTF_8)) {
-      return HtmlPage.head(report.title())
-          + Mustache.compiler().withEscaper(HtmlPage::escaped).compile(template).execute(values);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return HtmlPage.report(report.title(), TunePage.class, "tune.mustache", values);
   }
 
   private static Map<String, Object> section(TuneSection section) {
