@@ -46,6 +46,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <jmustache.version>1.16</jmustache.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <swagger-ui.version>5.35.1</swagger-ui.version>
     <config.version>1.4.9</config.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.14</postgresql.version>
@@ -161,6 +162,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars</groupId>
+        <artifactId>swagger-ui</artifactId>
+        <version>${swagger-ui.version}</version>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

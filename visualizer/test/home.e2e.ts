@@ -25,6 +25,20 @@ test("the home page shows four jobs and the sandboxes, and links to all scenario
   expect(await page.getByRole("button", { name: /^Start / }).count()).toBe(scenarios.length);
 });
 
+test("the API reference lists every operation, with its tokens and responses", async ({ open }) => {
+  const { paths } = await ask<{ paths: Record<string, object> }>("/openapi.json");
+  const methods = Object.values(paths).flatMap((path) => Object.keys(path));
+  const page = await open("/docs");
+
+  await page.getByText("List scenarios", { exact: true }).click();
+
+  await page.getByText("Token: server").waitFor();
+  await page.getByText("The name and metadata of each scenario.").waitFor();
+  expect(await page.locator(".opblock").count()).toBe(
+    methods.filter((method) => method !== "parameters").length,
+  );
+});
+
 test("a hosted drill starts paused, with a trainee link", async ({ open }) => {
   const page = await open("/");
 

@@ -1749,10 +1749,31 @@ paths:
       security: []
       responses:
         "200":
-          description: A self-contained HTML page.
+          description: Swagger UI for this document. The page loads nothing from other hosts.
           content:
             text/html:
               schema: { type: string }
+  /docs/{file}:
+    parameters:
+      - name: file
+        in: path
+        required: true
+        schema: { type: string, enum: [docs.js, swagger-ui-bundle.js, swagger-ui.css] }
+        example: docs.js
+    get:
+      tags: [Server]
+      operationId: docsAsset
+      summary: Get a script or style sheet of the API reference
+      security: []
+      responses:
+        "200":
+          description: The file.
+          content:
+            text/javascript:
+              schema: { type: string }
+            text/css:
+              schema: { type: string }
+        "404": { $ref: "#/components/responses/NotFound" }
   /operations:
     get:
       tags: [Server]

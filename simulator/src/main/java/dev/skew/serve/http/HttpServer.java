@@ -64,6 +64,7 @@ public final class HttpServer {
     this.endpoints =
         Stream.of(
                 new ServerEndpoints(sandboxes, neighbours, metrics, probe(system)).all(),
+                DocsPage.endpoints(),
                 new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(keeper, scenarios, founder, rate).all(),

@@ -37,8 +37,7 @@ final class ServerEndpoints {
         new Endpoint(GET, "/healthz", Access.ANYBODY, call -> text("alive\n")),
         new Endpoint(GET, "/readyz", Access.ANYBODY, this::ready),
         new Endpoint(GET, "/metrics", Access.SERVER, this::metrics),
-        new Endpoint(GET, "/openapi.json", Access.ANYBODY, call -> json(OpenApi.get().json())),
-        new Endpoint(GET, "/docs", Access.ANYBODY, call -> html(DocsPage.of(OpenApi.get()))));
+        new Endpoint(GET, "/openapi.json", Access.ANYBODY, call -> json(OpenApi.get().json())));
   }
 
   /** Ready means that the journal accepts writes and the list of sandboxes is available. */
@@ -87,9 +86,5 @@ final class ServerEndpoints {
 
   private static CompletionStage<HttpResponse> json(String text) {
     return answer("application/json", text);
-  }
-
-  private static CompletionStage<HttpResponse> html(String text) {
-    return answer("text/html; charset=UTF-8", text);
   }
 }

@@ -68,9 +68,33 @@ class WebPageTest {
   }
 
   @Test
+  void theApiReferenceLoadsItsAssetsByRelativeUrlsUnderAStrictPolicy() {
+    HttpResponse<String> page = get("/docs");
+
+    List<String> files =
+        Pattern.compile("\"(docs/[^\"]+)\"")
+            .matcher(page.body())
+            .results()
+            .map(match -> match.group(1))
+            .toList();
+
+    assertThat(page.headers().firstValue("Content-Security-Policy").orElse(""))
+        .contains("default-src 'none'", "script-src 'self';", "connect-src 'self';")
+        .doesNotContain("unsafe", "*");
+    assertThat(files).hasSize(3);
+    for (String file : files) {
+      HttpResponse<String> answer = get("/" + file);
+      assertThat(answer.statusCode()).as(file).isEqualTo(200);
+      assertThat(answer.headers().firstValue("Content-Type").orElse(""))
+          .startsWith(file.endsWith(".css") ? "text/css" : "text/javascript");
+    }
+  }
+
+  @Test
   void nothingElseOfTheClassPathIsHandedOut() {
     for (String file : List.of("..%2findex.html", "..%2f..%2freference.conf", "none.js", ".js")) {
       assertThat(get("/assets/" + file).statusCode()).as(file).isEqualTo(404);
+      assertThat(get("/docs/" + file).statusCode()).as(file).isEqualTo(404);
     }
   }
 }
