@@ -1,6 +1,7 @@
 import js from "@eslint/js";
 import reactHooks from "eslint-plugin-react-hooks";
 import tseslint from "typescript-eslint";
+import noImportCycle from "./no-import-cycle.mjs";
 
 /** Each folder may import from those before it; README.md says what they are for. */
 const FOLDERS = ["base", "api", "state", "widgets", "views", "app"];
@@ -39,7 +40,9 @@ export default tseslint.config(
       reactHooks.configs.flat.recommended,
     ],
     languageOptions: { parserOptions: { projectService: true } },
+    plugins: { skew: { rules: { "no-import-cycle": noImportCycle } } },
     rules: {
+      "skew/no-import-cycle": "error",
       "@typescript-eslint/consistent-type-imports": "error",
       "@typescript-eslint/restrict-template-expressions": ["error", { allowNumber: true }],
       "@typescript-eslint/switch-exhaustiveness-check": "error",

@@ -1,6 +1,5 @@
 import type { Schema } from "../api/client";
 import { quantity } from "../base/quantity";
-import { excess } from "./limits";
 
 export type Dashboard = Schema<"Dashboard">;
 export type DashboardPanel = Dashboard["panels"][number];
@@ -46,6 +45,14 @@ function isWorse(reading: Reading, other: Reading): boolean {
   return difference === 0 && isTrouble(reading.severity)
     ? excess(reading) > excess(other)
     : difference > 0;
+}
+
+/** How many times a figure is beyond the first of its bounds, to tell bad from worse. */
+export function excess({ value, limits }: Reading): number {
+  if (value === null || !limits) {
+    return 0;
+  }
+  return limits.side === "below" ? limits.warn / value : Math.abs(value) / (limits.warn || 1);
 }
 
 /** What a row is about; calls have an arrow between who asks and who is asked. */

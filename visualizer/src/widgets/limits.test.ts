@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { DashboardPanel, Reading } from "./dashboard";
-import { bounds, excess, rules } from "./limits";
+import { type DashboardPanel, excess, type Reading } from "./dashboard";
+import { bounds, rules } from "./limits";
 
 const late = { side: "above", warn: 3, alert: 5, page: 5 } as const;
 const drifting = { side: "away-from-zero", warn: 0.00005, alert: 0.0005 } as const;

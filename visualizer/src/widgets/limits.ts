@@ -22,14 +22,6 @@ export function bounds(limits: Limits): Bound[] {
   );
 }
 
-/** How many times a figure is beyond the first of its bounds, to tell bad from worse. */
-export function excess({ value, limits }: Reading): number {
-  if (value === null || !limits) {
-    return 0;
-  }
-  return limits.side === "below" ? limits.warn / value : Math.abs(value) / (limits.warn || 1);
-}
-
 /** What the bounds of some figures of a panel are. */
 export interface Rule {
   /** Which figures; empty where all of the panel have the same bounds. */
