@@ -34,7 +34,7 @@ final class ConditionCheck implements RuleLint.Check {
           "returns a " + type.words() + "; a rule must return an instant vector or a scalar",
           "last_over_time(...), or another range function");
     } else if (rule instanceof Rule.Alerting
-        && !isHeartbeat(expression)
+        && expression.readsSeries() // a heartbeat such as Watchdog is meant to fire all the time
         && !leavesOut(expression, findings.context()::isFiltered)) {
       String text = PromqlEngine.format(expression);
       findings.add(
@@ -46,11 +46,6 @@ final class ConditionCheck implements RuleLint.Check {
     } else {
       lookForNan(expression, findings);
     }
-  }
-
-  /** An alert such as Watchdog, with {@code vector(1)}, is meant to fire all the time. */
-  private static boolean isHeartbeat(Expr expression) {
-    return Trees.all(expression).noneMatch(VectorSelector.class::isInstance);
   }
 
   /** Whether there are values for which an expression yields less than it selects. */

@@ -16,6 +16,11 @@ public sealed interface Expr {
     return List.of();
   }
 
+  /** Whether it contains a selector. A heartbeat such as {@code vector(1)} does not. */
+  default boolean readsSeries() {
+    return this instanceof VectorSelector || children().stream().anyMatch(Expr::readsSeries);
+  }
+
   /** A number, or a duration that stands for its seconds. */
   record NumberLiteral(double value, Span span) implements Expr {}
 

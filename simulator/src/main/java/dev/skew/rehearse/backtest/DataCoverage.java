@@ -86,23 +86,18 @@ final class DataCoverage {
     }
     Inputs inputs =
         expression.children().stream()
-            .filter(DataCoverage::hasSelector)
+            .filter(Expr::readsSeries)
             .map(child -> of(child, range))
             .reduce((left, right) -> left.combine(right, operator != BinaryOperator.OR))
             .orElse(NONE.during(always));
     boolean handlesAbsence =
         isAbsent(expression)
-            || (operator == BinaryOperator.OR && !hasSelector(expression.children().get(1)));
+            || (operator == BinaryOperator.OR && !expression.children().get(1).readsSeries());
     return handlesAbsence && !inputs.times.isEmpty() ? inputs.during(always) : inputs;
   }
 
   static boolean isAbsent(Expr expression) {
     return expression instanceof Expr.Call call && call.function().name().startsWith("absent");
-  }
-
-  private static boolean hasSelector(Expr expression) {
-    return expression instanceof Expr.VectorSelector
-        || expression.children().stream().anyMatch(DataCoverage::hasSelector);
   }
 
   private Inputs shifted(

@@ -178,12 +178,7 @@ public final class AlertAudit {
   }
 
   private boolean isSignal(Rule.Alerting rule) {
-    return !config.ignored().contains(rule.name()) && readsSeries(rule.expression());
-  }
-
-  private static boolean readsSeries(Expr expression) {
-    return expression instanceof Expr.VectorSelector
-        || expression.children().stream().anyMatch(AlertAudit::readsSeries);
+    return !config.ignored().contains(rule.name()) && rule.expression().readsSeries();
   }
 
   /** The delivered pages, each from its notification to its resolution. */
