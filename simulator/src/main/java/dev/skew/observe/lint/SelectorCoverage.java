@@ -13,8 +13,6 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.Series;
-import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -92,13 +90,6 @@ public final class SelectorCoverage {
     }
     metrics =
         Stream.concat(seriesByMetric.keySet().stream(), writersByMetric.keySet().stream()).toList();
-  }
-
-  /** Analyzes against all series that an in-memory source has in a time range. */
-  public static SelectorCoverage of(
-      List<RuleGroup> groups, SeriesSource source, long fromMillis, long toMillis) {
-    List<Series> all = source.select(List.of(), fromMillis, toMillis);
-    return new SelectorCoverage(groups, all.stream().map(Series::labels).toList());
   }
 
   public RuleCoverage of(Rule rule) {

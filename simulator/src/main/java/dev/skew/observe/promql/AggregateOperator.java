@@ -42,9 +42,4 @@ public enum AggregateOperator {
       default -> null;
     };
   }
-
-  /** Whether it chooses among series and keeps their labels. */
-  boolean selects() {
-    return this == TOPK || this == BOTTOMK;
-  }
 }

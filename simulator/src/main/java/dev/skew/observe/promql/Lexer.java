@@ -385,11 +385,4 @@ final class Lexer {
     }
     return name.chars().allMatch(c -> isOfWord((char) c, false));
   }
-
-  /** Whether a word may name a metric, which may have colons. */
-  static boolean isMetricName(String name) {
-    return !name.isEmpty()
-        && !isDigit(name.charAt(0))
-        && name.chars().allMatch(c -> isOfWord((char) c, true));
-  }
 }

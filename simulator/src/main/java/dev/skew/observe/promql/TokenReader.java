@@ -53,11 +53,6 @@ final class TokenReader {
     return isThere;
   }
 
-  /** Whether the word that was taken last is a mark. */
-  boolean lastWas(String mark) {
-    return place > 0 && tokens.get(place - 1).isPunctuation(mark);
-  }
-
   /** Where the word stands that was taken last. */
   Span last() {
     return place == 0 ? Span.NONE : tokens.get(place - 1).span();

@@ -53,14 +53,6 @@ public final class JunitResults implements Results {
    * Writes checks that are about no single run.
    *
    * @param failures why each failed, by its name; empty where it did not
-   */
-  public void checks(String name, Map<String, String> failures) {
-    checks(name, failures, Map.of(), "");
-  }
-
-  /**
-   * The same, with skipped checks and a report.
-   *
    * @param skipped why each was skipped, by its name
    * @param systemOut the suite's output; omitted if empty
    */

@@ -24,10 +24,6 @@ final class Driver {
     this.bench = bench;
   }
 
-  Bench bench() {
-    return bench;
-  }
-
   double millisSince(long fromNanos) {
     return (bench.nowNanos() - fromNanos) / 1e6;
   }

@@ -63,10 +63,6 @@ public sealed interface Experiment {
     Cluster withPreVote(boolean on) {
       return new Cluster(nodes, oneWayMillis, lossRatio, on, emulated, ramDisk);
     }
-
-    Cluster withoutSwitch() {
-      return new Cluster(nodes, oneWayMillis, lossRatio, preVote, false, ramDisk);
-    }
   }
 
   /** The leader fails; how long until another leads, and what happens when the first returns. */

@@ -87,10 +87,6 @@ final class TrialLog {
     return lines.get(lines.size() - 1);
   }
 
-  List<Logged> lines() {
-    return lines;
-  }
-
   /**
    * Milliseconds from the start to the first line, with the log's resolution of one millisecond.
    */
@@ -104,10 +100,6 @@ final class TrialLog {
 
   private double millis(Logged line) {
     return (Math.floorDiv(line.atNanos(), MILLISECOND) * MILLISECOND - fromNanos) / 1e6;
-  }
-
-  int distinctMembers() {
-    return (int) lines.stream().mapToInt(Logged::member).distinct().count();
   }
 
   private TrialLog where(Predicate<Logged> chosen) {

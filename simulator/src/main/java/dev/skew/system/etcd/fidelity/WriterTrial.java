@@ -3,6 +3,12 @@ package dev.skew.system.etcd.fidelity;
 import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
 import static dev.skew.system.etcd.fidelity.Driver.SECOND;
 
+import dev.skew.rehearse.fidelity.Bench.Caller;
+import dev.skew.rehearse.fidelity.Bench.Connection;
+import dev.skew.rehearse.fidelity.Bench.Status;
+import dev.skew.rehearse.fidelity.Experiment.Failover.Mode;
+import dev.skew.rehearse.fidelity.Experiment.SeriesBuilder;
+import dev.skew.rehearse.fidelity.Experiment.WriterTimeline;
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
 import dev.skew.system.etcd.fidelity.Bench.Status;
@@ -113,10 +119,5 @@ final class WriterTrial {
     int changes = survivor.newLeadersSeen().size();
     series.add("leader_losses_of_a_survivor", Series.Unit.COUNT, losses);
     series.add("leader_changes_of_a_survivor", Series.Unit.COUNT, changes);
-  }
-
-  /** Whether a notice is one of the changes that the metric counts. */
-  static boolean counts(RaftNotice notice) {
-    return notice instanceof RaftNotice.LeaderChanged change && change.to() != null;
   }
 }
