@@ -1,27 +1,22 @@
 package dev.skew.rehearse.incident;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.incident.Row.Measured;
 import dev.skew.rehearse.review.Review;
 import dev.skew.rehearse.review.Review.Source;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Timelines in the form in which they are read, a row a line. */
 public final class TimelineJson {
-
-  private static final JsonFactory JSON =
-      JsonFactory.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
 
   private TimelineJson() {}
 
@@ -53,19 +48,9 @@ public final class TimelineJson {
   }
 
   static String of(List<Row> rows) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.setRootValueSeparator(null);
-      for (Row each : rows) {
-        json.writeStartObject();
-        write(json, each);
-        json.writeEndObject();
-        json.writeRaw('\n');
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e); // of a text that is in memory
-    }
-    return text.toString();
+    return rows.stream()
+        .map(row -> JsonText.object(json -> write(json, row)) + "\n")
+        .collect(Collectors.joining());
   }
 
   /** Writes the fields of one row; those with nothing in them are left out. */

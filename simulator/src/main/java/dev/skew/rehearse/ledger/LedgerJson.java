@@ -52,12 +52,7 @@ public final class LedgerJson {
 
   private static void date(JsonGenerator json, String field, Optional<LocalDate> date)
       throws IOException {
-    json.writeFieldName(field);
-    if (date.isPresent()) {
-      json.writeString(date.get().toString());
-    } else {
-      json.writeNull();
-    }
+    json.writeStringField(field, date.map(LocalDate::toString).orElse(null));
   }
 
   private static void number(JsonGenerator json, String field, double value) throws IOException {

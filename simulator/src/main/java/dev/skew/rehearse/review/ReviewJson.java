@@ -1,41 +1,31 @@
 package dev.skew.rehearse.review;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.Mark;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A review for programs. Instants are in seconds since the run began. */
 public final class ReviewJson {
 
-  private static final JsonFactory JSON =
-      JsonFactory.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
-
   private ReviewJson() {}
 
   /** One object, with a line feed behind it. */
   public static String of(Review review) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.useDefaultPrettyPrinter();
-      json.writeStartObject();
-      write(json, review);
-      json.writeEndObject();
-      json.writeRaw('\n');
-    } catch (IOException e) {
-      throw new UncheckedIOException(e); // of a text that is in memory
-    }
-    return text.toString();
+    return JsonText.of(
+        json -> {
+          json.useDefaultPrettyPrinter();
+          JsonText.object(json, fields -> write(fields, review));
+          json.writeRaw('\n');
+        });
   }
 
   /** Writes the fields of one object: those of the score, and what is only known afterwards. */
@@ -48,24 +38,14 @@ public final class ReviewJson {
     for (Sign each : review.signs()) {
       json.writeStartObject();
       json.writeStringField("entry", each.fault().entry());
-      json.writeFieldName("at");
-      if (each.atNanos().isPresent()) {
-        json.writeNumber(seconds(each.atNanos().getAsLong()));
-      } else {
-        json.writeNull();
-      }
+      OptionalLong at = each.atNanos();
+      json.writeNumberField("at", at.isPresent() ? seconds(at.getAsLong()) : null);
       json.writeStringField("alert", each.alert());
       json.writeStringField("look", each.fault().where());
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeArrayFieldStart("acts");
-    for (Worth each : review.worths()) {
-      json.writeStartObject();
-      worth(json, each);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    JsonText.objects(json, "acts", review.worths(), ReviewJson::worth);
     json.writeArrayFieldStart("criteria");
     for (Criterion each : review.report().criteria()) {
       json.writeStartObject();

@@ -2,12 +2,12 @@ package dev.skew.rehearse.whatif;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.Divergence.Moment;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +36,9 @@ public final class ComparisonJson {
       json.writeEndObject();
     }
     json.writeEndObject();
-    events(json, "timeline", comparison.timeline());
-    events(json, "alerts", comparison.alerts());
-    events(json, "notifications", comparison.notifications());
+    JsonText.objects(json, "timeline", comparison.timeline(), ComparisonJson::difference);
+    JsonText.objects(json, "alerts", comparison.alerts(), ComparisonJson::difference);
+    JsonText.objects(json, "notifications", comparison.notifications(), ComparisonJson::difference);
   }
 
   /** As figures of dashboards have it; the checkers' own counts are no measures. */
@@ -111,17 +111,10 @@ public final class ComparisonJson {
     json.writeRawValue(moment == null ? "null" : moment.line());
   }
 
-  private static void events(JsonGenerator json, String field, List<EventDifference> events)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (EventDifference each : events) {
-      json.writeStartObject();
-      json.writeStringField("what", each.what());
-      instant(json, "base", each.baseNanos());
-      instant(json, "forked", each.forkedNanos());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void difference(JsonGenerator json, EventDifference each) throws IOException {
+    json.writeStringField("what", each.what());
+    instant(json, "base", each.baseNanos());
+    instant(json, "forked", each.forkedNanos());
   }
 
   private static void instant(JsonGenerator json, String field, OptionalLong nanos)

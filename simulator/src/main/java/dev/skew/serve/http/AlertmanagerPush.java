@@ -1,6 +1,7 @@
 package dev.skew.serve.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.AlertOutbox.Entry;
 import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.Firing;
@@ -100,7 +101,7 @@ final class AlertmanagerPush implements AlertSink {
     }
   }
 
-  private static Bodies.Fields fields(String sandbox, Entry entry) {
+  private static JsonText.Content fields(String sandbox, Entry entry) {
     Map<String, String> labels = new LinkedHashMap<>(entry.alert().labels().toMap());
     String own = labels.put(SANDBOX, sandbox);
     if (own != null) {

@@ -10,11 +10,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonText.Content;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,19 +43,13 @@ final class Bodies {
 
   private Bodies() {}
 
-  /** Writes the fields of an object. */
-  @FunctionalInterface
-  interface Fields {
-    void writeTo(JsonGenerator json) throws IOException;
-  }
-
-  static HttpResponse json(StatusCode status, Fields fields) {
+  static HttpResponse json(StatusCode status, Content fields) {
     return HttpResponse.create()
         .withStatus(status)
         .withEntity(ContentTypes.APPLICATION_JSON, bytes(fields));
   }
 
-  static HttpResponse json(Fields fields) {
+  static HttpResponse json(Content fields) {
     return json(StatusCodes.OK, fields);
   }
 
@@ -72,26 +67,10 @@ final class Bodies {
     return HttpResponse.create().withStatus(problem.status()).withEntity(PROBLEM, body);
   }
 
-  private static byte[] bytes(Fields fields) {
+  private static byte[] bytes(Content fields) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    write(out, fields);
+    JsonText.object(out, fields);
     return out.toByteArray();
-  }
-
-  /** Writes an object. */
-  static void write(OutputStream out, Fields fields) {
-    try (JsonGenerator json = JSON.createGenerator(out)) {
-      json.writeStartObject();
-      fields.writeTo(json);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** An object as JSON text. */
-  static String objectText(Fields fields) {
-    return new String(bytes(fields), StandardCharsets.UTF_8);
   }
 
   /** Writes a text field if it has a value. */
@@ -112,13 +91,11 @@ final class Bodies {
   }
 
   /** Writes an array of objects. */
-  static void writeArray(OutputStream out, List<Fields> objects) {
+  static void writeArray(OutputStream out, List<Content> objects) {
     try (JsonGenerator json = JSON.createGenerator(out)) {
       json.writeStartArray();
-      for (Fields each : objects) {
-        json.writeStartObject();
-        each.writeTo(json);
-        json.writeEndObject();
+      for (Content each : objects) {
+        JsonText.object(json, each);
       }
       json.writeEndArray();
     } catch (IOException e) {

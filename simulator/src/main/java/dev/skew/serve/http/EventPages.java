@@ -2,6 +2,7 @@ package dev.skew.serve.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.log.LogRecord;
 import dev.skew.serve.result.JsonNumbers;
 import dev.skew.serve.sandbox.EventFeed;
@@ -90,7 +91,7 @@ final class EventPages {
 
   private static String json(Entry entry) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Bodies.write(out, json -> write(json, entry));
+    JsonText.object(out, json -> write(json, entry));
     return out.toString(StandardCharsets.UTF_8);
   }
 

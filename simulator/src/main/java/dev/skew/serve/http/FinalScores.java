@@ -1,5 +1,6 @@
 package dev.skew.serve.http;
 
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.simulation.Report;
@@ -57,6 +58,6 @@ record FinalScores(Sandboxes sandboxes) {
   }
 
   private static String json(Score score) {
-    return Bodies.objectText(json -> ScoreJson.write(json, score));
+    return JsonText.object(json -> ScoreJson.write(json, score));
   }
 }

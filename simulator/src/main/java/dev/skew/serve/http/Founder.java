@@ -1,5 +1,6 @@
 package dev.skew.serve.http;
 
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.scenario.Model;
@@ -132,7 +133,7 @@ final class Founder {
   }
 
   /** The same with more to say. */
-  CompletionStage<HttpResponse> found(Order order, Pace pace, Past past, Bodies.Fields more) {
+  CompletionStage<HttpResponse> found(Order order, Pace pace, Past past, JsonText.Content more) {
     String trainer = Token.draw();
     String onCall = Token.draw();
     Plan plan =

@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scene.MessageTap.Loss;
 import dev.skew.rehearse.scene.MessageTap.Passage;
 import dev.skew.rehearse.scene.Scene;
@@ -84,11 +85,7 @@ final class SceneEndpoints {
       json.writeNumberField("queueSeconds", JsonNumbers.seconds(node.queueNanos()));
       json.writeBooleanField("cordoned", node.isCordoned());
       json.writeBooleanField("quarantined", quarantined.contains(node.id()));
-      json.writeArrayFieldStart("misses");
-      for (NodeId peer : node.misses()) {
-        json.writeString(peer.name());
-      }
-      json.writeEndArray();
+      JsonText.strings(json, "misses", node.misses().stream().map(NodeId::name).toList());
       Consensus consensus = node.consensus();
       if (consensus != null) {
         json.writeObjectFieldStart("consensus");
@@ -218,38 +215,23 @@ final class SceneEndpoints {
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeArrayFieldStart("writes");
-    for (WriteStory story : traffic.writes()) {
-      write(json, story);
-    }
-    json.writeEndArray();
+    JsonText.objects(json, "writes", traffic.writes(), SceneEndpoints::story);
   }
 
-  private static void write(JsonGenerator json, WriteStory story) throws IOException {
-    json.writeStartObject();
+  private static void story(JsonGenerator json, WriteStory story) throws IOException {
     json.writeStringField("coordinator", story.coordinator().name());
     json.writeStringField("what", story.what());
     json.writeNumberField("begun", JsonNumbers.seconds(story.begunNanos()));
-    moment(json, "quorum", story.quorumNanos());
+    json.writeNumberField("quorum", JsonNumbers.seconds(story.quorumNanos()));
     json.writeArrayFieldStart("copies");
     for (WriteStory.Copy copy : story.copies()) {
       json.writeStartObject();
       json.writeStringField("to", copy.to().name());
       json.writeNumberField("sent", JsonNumbers.seconds(copy.sentNanos()));
       json.writeNumberField("arrived", JsonNumbers.seconds(copy.arrivedNanos()));
-      moment(json, "heard", copy.heardNanos());
+      json.writeNumberField("heard", JsonNumbers.seconds(copy.heardNanos()));
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeEndObject();
-  }
-
-  private static void moment(JsonGenerator json, String name, OptionalLong nanos)
-      throws IOException {
-    if (nanos.isPresent()) {
-      json.writeNumberField(name, JsonNumbers.seconds(nanos.getAsLong()));
-    } else {
-      json.writeNullField(name);
-    }
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
+import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.http.ShellSession.Printed;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -100,7 +101,7 @@ final class ShellEndpoints {
             .mapAsync(1, message -> text(message.asTextMessage(), materializer))
             .mapAsync(1, line -> type(call, session, line))
             .takeWhile(printed -> !printed.isLeft(), true)
-            .map(printed -> TextMessage.create(Bodies.objectText(fields(printed))));
+            .map(printed -> TextMessage.create(JsonText.object(fields(printed))));
     return Answers.now(upgrade.handleMessagesWith(conversation));
   }
 
@@ -119,7 +120,7 @@ final class ShellEndpoints {
     return new ShellSession(sandboxes, system, call.id(), own, call.role());
   }
 
-  private static Bodies.Fields fields(Printed printed) {
+  private static JsonText.Content fields(Printed printed) {
     return json -> {
       json.writeStringField("out", printed.answer().out());
       json.writeStringField("err", printed.answer().err());

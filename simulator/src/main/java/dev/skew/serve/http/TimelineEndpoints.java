@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.rehearse.scene.Chronicle;
@@ -54,10 +55,16 @@ final class TimelineEndpoints {
                 json -> {
                   json.writeNumberField("virtualSeconds", JsonNumbers.seconds(world.nowNanos()));
                   counts(json, world.chronicle(), world.nowNanos());
-                  phases(json, world.chronicle().phases());
-                  landmarks(json, world.chronicle().landmarks());
-                  acts(json, known.acts());
-                  said(json, known.handling().sayings());
+                  JsonText.objects(
+                      json, "phases", world.chronicle().phases(), TimelineEndpoints::phase);
+                  JsonText.objects(
+                      json,
+                      "landmarks",
+                      world.chronicle().landmarks(),
+                      TimelineEndpoints::landmark);
+                  JsonText.objects(json, "acts", known.acts(), TimelineEndpoints::act);
+                  JsonText.objects(
+                      json, "said", known.handling().sayings(), TimelineEndpoints::saying);
                 }));
   }
 
@@ -77,53 +84,29 @@ final class TimelineEndpoints {
     json.writeArray(numbers, 0, numbers.length);
   }
 
-  private static void phases(JsonGenerator json, List<Phase> phases) throws IOException {
-    json.writeArrayFieldStart("phases");
-    for (Phase phase : phases) {
-      json.writeStartObject();
-      json.writeStringField("node", phase.node().name());
-      json.writeStringField("state", phase.state());
-      span(json, phase.fromNanos(), phase.toNanos());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void phase(JsonGenerator json, Phase phase) throws IOException {
+    json.writeStringField("node", phase.node().name());
+    json.writeStringField("state", phase.state());
+    span(json, phase.fromNanos(), phase.toNanos());
   }
 
-  private static void landmarks(JsonGenerator json, List<Landmark> landmarks) throws IOException {
-    json.writeArrayFieldStart("landmarks");
-    for (Landmark landmark : landmarks) {
-      LogLine line = landmark.line().line();
-      json.writeStartObject();
-      json.writeNumberField("at", JsonNumbers.seconds(landmark.atNanos()));
-      json.writeStringField("node", landmark.line().node());
-      json.writeStringField("kind", line.kind());
-      json.writeStringField("message", line.message());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void landmark(JsonGenerator json, Landmark landmark) throws IOException {
+    LogLine line = landmark.line().line();
+    json.writeNumberField("at", JsonNumbers.seconds(landmark.atNanos()));
+    json.writeStringField("node", landmark.line().node());
+    json.writeStringField("kind", line.kind());
+    json.writeStringField("message", line.message());
   }
 
-  private static void acts(JsonGenerator json, List<TimedCommand> acts) throws IOException {
-    json.writeArrayFieldStart("acts");
-    for (TimedCommand act : acts) {
-      json.writeStartObject();
-      json.writeNumberField("at", JsonNumbers.seconds(act.atNanos()));
-      json.writeStringField("command", act.line());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void act(JsonGenerator json, TimedCommand act) throws IOException {
+    json.writeNumberField("at", JsonNumbers.seconds(act.atNanos()));
+    json.writeStringField("command", act.line());
   }
 
-  private static void said(JsonGenerator json, List<Saying> sayings) throws IOException {
-    json.writeArrayFieldStart("said");
-    for (Saying each : sayings) {
-      json.writeStartObject();
-      json.writeNumberField("at", JsonNumbers.seconds(each.atNanos()));
-      json.writeStringField("who", each.who());
-      json.writeStringField("claim", each.claim().isEmpty() ? null : each.claim());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void saying(JsonGenerator json, Saying each) throws IOException {
+    json.writeNumberField("at", JsonNumbers.seconds(each.atNanos()));
+    json.writeStringField("who", each.who());
+    json.writeStringField("claim", each.claim().isEmpty() ? null : each.claim());
   }
 
   private CompletionStage<HttpResponse> faults(Call call) {
@@ -143,11 +126,8 @@ final class TimelineEndpoints {
                     json.writeStartObject();
                     json.writeStringField("entry", each.entry());
                     json.writeStringField("command", each.command());
-                    json.writeArrayFieldStart("nodes");
-                    for (NodeId node : each.nodes()) {
-                      json.writeString(node.name());
-                    }
-                    json.writeEndArray();
+                    JsonText.strings(
+                        json, "nodes", each.nodes().stream().map(NodeId::name).toList());
                     span(json, each.fromNanos(), each.toNanos());
                     json.writeEndObject();
                   }
@@ -188,11 +168,6 @@ final class TimelineEndpoints {
   private static void span(JsonGenerator json, long fromNanos, OptionalLong toNanos)
       throws IOException {
     json.writeNumberField("from", JsonNumbers.seconds(fromNanos));
-    json.writeFieldName("to");
-    if (toNanos.isPresent()) {
-      json.writeNumber(JsonNumbers.seconds(toNanos.getAsLong()));
-    } else {
-      json.writeNull();
-    }
+    json.writeNumberField("to", JsonNumbers.seconds(toNanos));
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.serve.prometheus;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import dev.skew.kernel.text.JsonText.Content;
 import java.util.List;
 
 /**
@@ -12,27 +11,12 @@ import java.util.List;
  */
 record ApiResult(Content data, List<String> warnings, List<String> infos) {
 
-  /** Writes one JSON value. */
-  @FunctionalInterface
-  interface Content {
-    void writeTo(JsonGenerator json) throws IOException;
-  }
-
   static ApiResult of(Content data) {
     return new ApiResult(data, List.of(), List.of());
   }
 
   /** Strings in their order, as many as were asked for. */
   static ApiResult ofStrings(Limited<String> strings) {
-    return new ApiResult(
-        json -> {
-          json.writeStartArray();
-          for (String each : strings.items()) {
-            json.writeString(each);
-          }
-          json.writeEndArray();
-        },
-        strings.warnings(),
-        List.of());
+    return new ApiResult(json -> json.writeObject(strings.items()), strings.warnings(), List.of());
   }
 }

@@ -1,8 +1,7 @@
 package dev.skew.serve.prometheus;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlRangeException;
@@ -10,8 +9,6 @@ import dev.skew.observe.promql.PromqlTimeoutException;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.serve.prometheus.ApiException.Kind;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -29,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PrometheusApi {
 
-  private static final JsonFactory JSON = new JsonFactory();
   private static final Pattern LABEL_VALUES = Pattern.compile("label/(.+)/values");
 
   private static final List<String> READ = List.of("GET");
@@ -152,15 +148,9 @@ public final class PrometheusApi {
         });
   }
 
-  private static ApiAnswer json(int status, ApiResult.Content fields) {
+  private static ApiAnswer json(int status, JsonText.Content fields) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    try (JsonGenerator json = JSON.createGenerator(body)) {
-      json.writeStartObject();
-      fields.writeTo(json);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    JsonText.object(body, fields);
     return ApiAnswer.json(status, body.toByteArray());
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.serve.prometheus;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
@@ -112,7 +113,7 @@ final class RuleEndpoints {
       json.writeEndArray();
     } else if (status.rule() instanceof Rule.Recording recording) {
       json.writeStringField("type", "recording");
-      Json.writeField("labels", recording.labels().toMap(), json);
+      JsonText.strings(json, "labels", recording.labels().toMap());
     }
     writeEvaluation(status, json);
     json.writeEndObject();
@@ -131,8 +132,8 @@ final class RuleEndpoints {
     json.writeStringField("state", state(status).label());
     Json.writeSeconds("duration", rule.forMillis() * NANOS_PER_MILLI, json);
     Json.writeSeconds("keepFiringFor", rule.keepFiringForMillis() * NANOS_PER_MILLI, json);
-    Json.writeField("labels", texts(rule.labels()), json);
-    Json.writeField("annotations", texts(rule.annotations()), json);
+    JsonText.strings(json, "labels", texts(rule.labels()));
+    JsonText.strings(json, "annotations", texts(rule.annotations()));
   }
 
   /** That of the alert that has come furthest. */
@@ -157,8 +158,8 @@ final class RuleEndpoints {
   private void writeAlerts(RuleStatus rule, JsonGenerator json) throws IOException {
     for (RuleStatus.Alert each : rule.alerts()) {
       json.writeStartObject();
-      Json.writeField("labels", each.labels().toMap(), json);
-      Json.writeField("annotations", each.annotations(), json);
+      JsonText.strings(json, "labels", each.labels().toMap());
+      JsonText.strings(json, "annotations", each.annotations());
       json.writeStringField("state", each.state().label());
       json.writeStringField("activeAt", dates.of(each.activeAtMillis()));
       json.writeStringField("value", FloatText.exponential(each.value()));

@@ -45,7 +45,7 @@ final class SeriesEndpoints {
         json -> {
           json.writeStartArray();
           for (Labels each : found.items()) {
-            Json.write(each.toMap(), json);
+            json.writeObject(each.toMap());
           }
           json.writeEndArray();
         },

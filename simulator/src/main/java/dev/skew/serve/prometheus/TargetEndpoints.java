@@ -1,6 +1,7 @@
 package dev.skew.serve.prometheus;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.TargetConfig;
@@ -57,8 +58,8 @@ final class TargetEndpoints {
     discovered.put("__scrape_interval__", interval);
     discovered.put("__scrape_timeout__", timeout);
     json.writeStartObject();
-    Json.writeField("discoveredLabels", discovered, json);
-    Json.writeField("labels", target.labels().toMap(), json);
+    JsonText.strings(json, "discoveredLabels", discovered);
+    JsonText.strings(json, "labels", target.labels().toMap());
     json.writeStringField("scrapePool", target.labels().get("job"));
     json.writeStringField("scrapeUrl", url);
     json.writeStringField("globalUrl", url);

@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.telemetry.Labels;
@@ -27,11 +28,7 @@ public final class AlertJson {
       json.writeStartObject();
       json.writeStringField("fingerprint", fingerprint(each.labels()));
       json.writeStringField("alertname", each.alertName());
-      json.writeObjectFieldStart("labels");
-      for (Map.Entry<String, String> label : each.labels().toMap().entrySet()) {
-        json.writeStringField(label.getKey(), label.getValue());
-      }
-      json.writeEndObject();
+      JsonText.strings(json, "labels", each.labels().toMap());
       json.writeStringField("state", each.state().label());
       instant(json, "activeAt", alerts, OptionalLong.of(each.activeAtMillis()));
       instant(json, "firedAt", alerts, each.firedAtMillis());
@@ -42,11 +39,7 @@ public final class AlertJson {
       } else {
         json.writeNullField("value");
       }
-      json.writeObjectFieldStart("annotations");
-      for (Map.Entry<String, String> annotation : each.annotations().entrySet()) {
-        json.writeStringField(annotation.getKey(), annotation.getValue());
-      }
-      json.writeEndObject();
+      JsonText.strings(json, "annotations", each.annotations());
       json.writeEndObject();
     }
     json.writeEndArray();

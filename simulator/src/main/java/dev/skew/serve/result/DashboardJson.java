@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Figure;
 import dev.skew.observe.dashboard.Limits;
@@ -20,43 +21,28 @@ public final class DashboardJson {
     json.writeStringField("title", view.title());
     json.writeNumberField("atMillis", view.atMillis());
     json.writeStringField("severity", word(view.severity()));
-    json.writeArrayFieldStart("panels");
-    for (Panel panel : view.panels()) {
-      panel(json, panel);
-    }
-    json.writeEndArray();
+    JsonText.objects(json, "panels", view.panels(), DashboardJson::panel);
   }
 
   private static void panel(JsonGenerator json, Panel panel) throws IOException {
-    json.writeStartObject();
     json.writeStringField("title", panel.title());
     json.writeStringField("form", word(panel.form()));
     json.writeStringField("target", panel.target());
     json.writeStringField("severity", word(panel.severity()));
-    json.writeArrayFieldStart("columns");
-    for (String column : panel.columns()) {
-      json.writeString(column);
-    }
-    json.writeEndArray();
+    JsonText.strings(json, "columns", panel.columns());
     json.writeArrayFieldStart("rows");
     for (Row row : panel.rows()) {
       json.writeStartObject();
       json.writeStringField("label", row.label());
       json.writeStringField("note", row.note());
-      json.writeArrayFieldStart("figures");
-      for (Figure figure : row.figures()) {
-        figure(json, figure);
-      }
-      json.writeEndArray();
+      JsonText.objects(json, "figures", row.figures(), DashboardJson::figure);
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeEndObject();
   }
 
   /** What is not known is null: JSON has no other word for it. */
   private static void figure(JsonGenerator json, Figure figure) throws IOException {
-    json.writeStartObject();
     if (Double.isFinite(figure.value())) {
       json.writeNumberField("value", figure.value());
     } else {
@@ -68,7 +54,6 @@ public final class DashboardJson {
     if (figure.limits().areSet()) {
       limits(json, figure.limits());
     }
-    json.writeEndObject();
   }
 
   private static void limits(JsonGenerator json, Limits limits) throws IOException {

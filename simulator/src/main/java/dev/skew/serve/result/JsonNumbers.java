@@ -2,6 +2,8 @@ package dev.skew.serve.result;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Numbers as programs read them, equal on every JVM. */
 public final class JsonNumbers {
@@ -11,6 +13,11 @@ public final class JsonNumbers {
   /** Seconds without trailing zeros, exact to the nanosecond. */
   public static BigDecimal seconds(long nanos) {
     return plain(BigDecimal.valueOf(nanos, 9));
+  }
+
+  /** The same, or null if there is no value. */
+  public static @Nullable BigDecimal seconds(OptionalLong nanos) {
+    return nanos.isPresent() ? seconds(nanos.getAsLong()) : null;
   }
 
   /** Seconds to the millisecond. */

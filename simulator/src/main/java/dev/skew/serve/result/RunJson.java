@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
@@ -33,8 +34,8 @@ public final class RunJson {
     json.writeNumberField("virtualSeconds", JsonNumbers.seconds(report.virtualNanos()));
     json.writeNumberField("events", report.events());
     json.writeNumberField("queueEvents", report.queueEvents());
-    expectations(json, report);
-    violations(json, report);
+    JsonText.objects(json, "expectations", report.expectations(), RunJson::expectation);
+    JsonText.objects(json, "violations", report.violations(), RunJson::violation);
     criteria(json, report);
     json.writeObjectFieldStart("measures");
     numbers(json, report.measures());
@@ -82,31 +83,20 @@ public final class RunJson {
     json.writeEndArray();
   }
 
-  private static void expectations(JsonGenerator json, Report report) throws IOException {
-    json.writeArrayFieldStart("expectations");
-    for (ExpectationResult expectation : report.expectations()) {
-      json.writeStartObject();
-      json.writeStringField("what", expectation.what());
-      json.writeBooleanField("met", expectation.met());
-      if (expectation.untested()) {
-        json.writeBooleanField("tested", false);
-      }
-      json.writeStringField("detail", expectation.detail());
-      json.writeStringField("seeds", expectation.scope().label());
-      json.writeEndObject();
+  private static void expectation(JsonGenerator json, ExpectationResult expectation)
+      throws IOException {
+    json.writeStringField("what", expectation.what());
+    json.writeBooleanField("met", expectation.met());
+    if (expectation.untested()) {
+      json.writeBooleanField("tested", false);
     }
-    json.writeEndArray();
+    json.writeStringField("detail", expectation.detail());
+    json.writeStringField("seeds", expectation.scope().label());
   }
 
-  private static void violations(JsonGenerator json, Report report) throws IOException {
-    json.writeArrayFieldStart("violations");
-    for (ViolationReport violation : report.violations()) {
-      json.writeStartObject();
-      json.writeNumberField("at", JsonNumbers.seconds(violation.atNanos()));
-      json.writeStringField("invariant", violation.invariant());
-      json.writeStringField("detail", violation.detail());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void violation(JsonGenerator json, ViolationReport violation) throws IOException {
+    json.writeNumberField("at", JsonNumbers.seconds(violation.atNanos()));
+    json.writeStringField("invariant", violation.invariant());
+    json.writeStringField("detail", violation.detail());
   }
 }

@@ -2,6 +2,7 @@ package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
 import java.io.IOException;
@@ -35,11 +36,7 @@ public final class SqlJson {
     json.writeEndArray();
     json.writeBooleanField("vertical", answer.isVertical());
     json.writeBooleanField("cut", answer.isCut());
-    json.writeArrayFieldStart("hints");
-    for (String hint : answer.hints()) {
-      json.writeString(hint);
-    }
-    json.writeEndArray();
+    JsonText.strings(json, "hints", answer.hints());
   }
 
   /** Reads what {@link #write} writes. */

@@ -1,27 +1,21 @@
 package dev.skew.serve.sweep;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.ledger.LedgerJson;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /** The status documents of jobs, as they are served and stored. */
 final class JobJson {
 
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
-
   private JobJson() {}
 
   static String of(SweepProgress progress, SweepOrder order) {
-    return object(
+    return JsonText.object(
         json -> {
           json.writeStringField("id", progress.id());
           json.writeNumberField("model", progress.model());
@@ -49,7 +43,7 @@ final class JobJson {
   }
 
   static String of(TradeProgress progress) {
-    return object(
+    return JsonText.object(
         json -> {
           json.writeStringField("id", progress.sweep().id());
           json.writeNumberField("model", progress.sweep().model());
@@ -69,7 +63,7 @@ final class JobJson {
 
   static String of(TuningProgress progress) {
     TuningOrder order = progress.order();
-    return object(
+    return JsonText.object(
         json -> {
           json.writeStringField("id", progress.id());
           json.writeNumberField("model", order.model().number());
@@ -95,7 +89,7 @@ final class JobJson {
   }
 
   static String of(SearchProgress progress, MonitoringNotes notes) {
-    return object(
+    return JsonText.object(
         json -> {
           json.writeStringField("id", progress.id());
           json.writeNumberField("model", progress.model());
@@ -108,22 +102,5 @@ final class JobJson {
           json.writeFieldName("result");
           json.writeRawValue(progress.result() == null ? "null" : progress.result());
         });
-  }
-
-  @FunctionalInterface
-  interface Fields {
-    void writeTo(JsonGenerator json) throws IOException;
-  }
-
-  static String object(Fields fields) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      fields.writeTo(json);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
   }
 }

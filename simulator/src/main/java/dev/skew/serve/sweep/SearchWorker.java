@@ -1,8 +1,7 @@
 package dev.skew.serve.sweep;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.Crew;
 import dev.skew.rehearse.search.NothingToSearchException;
@@ -11,9 +10,6 @@ import dev.skew.rehearse.search.SearchJson;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.rehearse.simulation.Simulation;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -23,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Does one search after the other, on a thread that nobody else needs. */
 final class SearchWorker {
-
-  private static final JsonFactory JSON = new JsonFactory();
 
   private SearchWorker() {}
 
@@ -88,14 +82,6 @@ final class SearchWorker {
   }
 
   private static String json(SearchResult result) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      SearchJson.write(json, result);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
+    return JsonText.object(json -> SearchJson.write(json, result));
   }
 }

@@ -1,10 +1,8 @@
 package dev.skew.serve.sweep;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.ledger.Tally;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.Model;
@@ -19,9 +17,6 @@ import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.RunJson;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.Sent;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -40,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  * beside it have their time as well.
  */
 final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
-
-  private static final JsonFactory JSON =
-      JsonFactory.builder().enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN).build();
 
   private static final long SLICE_NANOS = 4_000_000;
   private static final long STEP_NANOS = 100 * SimTime.MILLISECOND;
@@ -151,14 +143,7 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
   private SeedRun result(Report report, boolean isWhole) {
     FinishedRun finished =
         new FinishedRun(report, System.nanoTime() - beganNanos, AlertHistory.NONE);
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      RunJson.write(json, finished);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = JsonText.object(json -> RunJson.write(json, finished));
     return new SeedRun(
         report.seed(), finished.passed(), text + "\n", isWhole ? tally.of(report) : null);
   }

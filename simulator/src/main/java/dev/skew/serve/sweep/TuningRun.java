@@ -1,6 +1,7 @@
 package dev.skew.serve.sweep;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.BetterFile;
@@ -56,7 +57,7 @@ public final class TuningRun {
             order.monitoring().routing().orElseGet(order.model()::routing));
     return Optional.of(
         new Outcome(
-            JobJson.object(report::writeTo), better(tuning), Reproduction.of(order, tuning)));
+            JsonText.object(report::writeTo), better(tuning), Reproduction.of(order, tuning)));
   }
 
   private List<RuleSource> better(Tuning tuning) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.serve.journal.JournalSettings;
@@ -116,7 +117,7 @@ timeline:
   void aStoredScoreIsReadCompletely() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    Bodies.write(out, json -> ScoreJson.write(json, ScoreReader.read(score.toString())));
+    JsonText.object(out, json -> ScoreJson.write(json, ScoreReader.read(score.toString())));
 
     assertThat(RunningServer.json(out.toString(StandardCharsets.UTF_8))).isEqualTo(score);
   }

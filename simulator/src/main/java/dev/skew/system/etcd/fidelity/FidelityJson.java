@@ -1,12 +1,10 @@
 package dev.skew.system.etcd.fidelity;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.fidelity.Statistics.Quantiles;
 import dev.skew.system.etcd.fidelity.Statistics.Quantiles;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.util.Map;
 
 /**
  * The report for programs: an array with an object for each metric of each experiment. A number
@@ -18,25 +16,21 @@ final class FidelityJson {
   private FidelityJson() {}
 
   static String of(FidelityReport report) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-      json.useDefaultPrettyPrinter();
-      json.writeStartArray();
-      boolean first = true;
-      for (Comparison one : report.comparisons()) {
-        json.writeStartObject();
-        write(json, one);
-        if (first) {
-          writeBehaviours(json, report);
-          first = false;
-        }
-        json.writeEndObject();
+    return JsonText.of(json -> writeAll(json, report)) + "\n";
+  }
+
+  private static void writeAll(JsonGenerator json, FidelityReport report) throws IOException {
+    json.useDefaultPrettyPrinter();
+    json.writeStartArray();
+    for (int i = 0; i < report.comparisons().size(); i++) {
+      json.writeStartObject();
+      write(json, report.comparisons().get(i));
+      if (i == 0) {
+        JsonText.objects(json, "behaviours", report.behaviours(), FidelityJson::writeBehaviour);
       }
-      json.writeEndArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      json.writeEndObject();
     }
-    return text + "\n";
+    json.writeEndArray();
   }
 
   private static void write(JsonGenerator json, Comparison one) throws IOException {
@@ -51,11 +45,7 @@ final class FidelityJson {
     writeNumber(json, "pOfIndependentValues", one.test().pValue());
     json.writeNumberField("simulatedN", one.simulatedN());
     json.writeBooleanField("pass", one.passes());
-    json.writeObjectFieldStart("columns");
-    for (Map.Entry<String, String> column : one.experiment().recorded().columns().entrySet()) {
-      json.writeStringField(column.getKey(), column.getValue());
-    }
-    json.writeEndObject();
+    JsonText.strings(json, "columns", one.experiment().recorded().columns());
   }
 
   private static void writeQuantiles(JsonGenerator json, String name, Quantiles quantiles)
@@ -76,17 +66,10 @@ final class FidelityJson {
     }
   }
 
-  private static void writeBehaviours(JsonGenerator json, FidelityReport report)
-      throws IOException {
-    json.writeArrayFieldStart("behaviours");
-    for (Behaviour behaviour : report.behaviours()) {
-      json.writeStartObject();
-      json.writeNumberField("number", behaviour.number());
-      json.writeStringField("what", behaviour.what());
-      json.writeBooleanField("happened", behaviour.happened());
-      json.writeStringField("evidence", behaviour.evidence());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private static void writeBehaviour(JsonGenerator json, Behaviour behaviour) throws IOException {
+    json.writeNumberField("number", behaviour.number());
+    json.writeStringField("what", behaviour.what());
+    json.writeBooleanField("happened", behaviour.happened());
+    json.writeStringField("evidence", behaviour.evidence());
   }
 }
