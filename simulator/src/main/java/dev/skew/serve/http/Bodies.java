@@ -112,7 +112,7 @@ final class Bodies {
     try {
       T read = JSON.readValue(body, type);
       if (read == null) {
-        throw new Problem(StatusCodes.BAD_REQUEST, "the body must be a JSON object, got null");
+        throw Problem.badRequest("the body must be a JSON object, got null");
       }
       return read;
     } catch (UnrecognizedPropertyException e) {
@@ -175,7 +175,7 @@ final class Bodies {
 
   private static Problem malformed(JsonProcessingException e, String reason) {
     JsonLocation at = e.getLocation();
-    Problem problem = new Problem(StatusCodes.BAD_REQUEST, "invalid request body: " + reason);
+    Problem problem = Problem.badRequest("invalid request body: " + reason);
     return at == null || at.getLineNr() < 1
         ? problem
         : problem.with("line", at.getLineNr()).with("column", at.getColumnNr());

@@ -70,7 +70,7 @@ record Call(
   boolean flag(String name) {
     String text = parameter(name).orElse("false");
     if (!text.equals("true") && !text.equals("false")) {
-      throw malformed(name + " must be true or false, got " + text);
+      throw Problem.badRequest(name + " must be true or false, got " + text);
     }
     return text.equals("true");
   }
@@ -89,7 +89,8 @@ record Call(
     } catch (NumberFormatException e) {
       // said below
     }
-    throw malformed(name + " must be a number of virtual seconds such as 12.5, got " + text.get());
+    throw Problem.badRequest(
+        name + " must be a number of virtual seconds such as 12.5, got " + text.get());
   }
 
   /** All parameters of the query string, in their order. */
@@ -132,8 +133,7 @@ record Call(
           StatusCodes.REQUEST_TIMEOUT,
           "the request body was not received within " + BODY_PATIENCE.toSeconds() + " seconds");
     }
-    return new Problem(
-        StatusCodes.BAD_REQUEST,
+    return Problem.badRequest(
         cause instanceof EntityStreamException broken
             ? "incomplete request body: " + broken.info().summary()
             : "the request body does not match its Content-Encoding");
@@ -143,9 +143,5 @@ record Call(
   <T> CompletionStage<T> json(Class<T> type) {
     return body()
         .thenApply(bytes -> Bodies.read(bytes.length == 0 ? new byte[] {'{', '}'} : bytes, type));
-  }
-
-  Problem malformed(String detail) {
-    return new Problem(StatusCodes.BAD_REQUEST, detail);
   }
 }

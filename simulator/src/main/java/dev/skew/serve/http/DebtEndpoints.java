@@ -16,7 +16,6 @@ import dev.skew.serve.sweep.Workload;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** The truth debt ledger: what a decision costs, by a sweep without it and with it. */
@@ -90,8 +89,7 @@ final class DebtEndpoints {
               long last = order.lastSeed() == null ? first + 9 : order.lastSeed();
               long count = last - first + 1;
               if (count < 2 || count > MOST_SEEDS) {
-                throw new Problem(
-                        StatusCodes.BAD_REQUEST,
+                throw Problem.badRequest(
                         "seed range %d..%d has size %d; expected 2 to %d seeds"
                             .formatted(first, last, count, MOST_SEEDS))
                     .with("limit", MOST_SEEDS);
@@ -103,9 +101,7 @@ final class DebtEndpoints {
   private Trade trade(DebtOrder order) {
     String given = order.decision();
     if (given == null) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
-          "decision is required: a name or the contents of a decision file");
+      throw Problem.badRequest("decision is required: a name or the contents of a decision file");
     }
     boolean isName = given.indexOf('\n') < 0;
     String file = isName ? given : "decision";
@@ -141,7 +137,7 @@ final class DebtEndpoints {
   }
 
   private static Problem unreadable(BadFileException e) {
-    return new Problem(StatusCodes.BAD_REQUEST, "invalid decision")
+    return Problem.badRequest("invalid decision")
         .with("problems", e.problems().stream().map(Object::toString).toList());
   }
 

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** The decisions that can be had by name: those in the folder {@code debt} of the scenarios. */
 final class DebtFolder {
@@ -45,8 +44,7 @@ final class DebtFolder {
   String text(String name) {
     List<String> names = names(); // what is not on the list is not read, wherever it may lead
     if (!names.contains(name)) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST, "unknown decision '" + name + "'" + Nearest.hint(name, names));
+      throw Problem.badRequest("unknown decision '" + name + "'" + Nearest.hint(name, names));
     }
     try {
       return Files.readString(folder.resolve(name + ENDING));

@@ -325,8 +325,7 @@ final class Door {
           .with("limit", big.limit());
     }
     if (cause instanceof IllegalUriException bad) {
-      return new Problem(
-          StatusCodes.BAD_REQUEST, "invalid URL or form data: " + bad.info().summary());
+      return Problem.badRequest("invalid URL or form data: " + bad.info().summary());
     }
     if (cause instanceof TimeoutException) {
       return new Problem(

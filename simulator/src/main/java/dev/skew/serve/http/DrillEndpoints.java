@@ -118,8 +118,7 @@ final class DrillEndpoints {
             order -> {
               String words = order.claim();
               if (words == null) {
-                throw new Problem(
-                    StatusCodes.BAD_REQUEST,
+                throw Problem.badRequest(
                     "claim is required: a fault type and location, such as partition"
                         + " etcd-3,etcd-4");
               }
@@ -163,7 +162,7 @@ final class DrillEndpoints {
     try {
       return new ClaimReader(now.scenario()).read(who, now.nanos(), words);
     } catch (DrillSyntaxException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.join("; ", e.problems()));
+      throw Problem.badRequest(String.join("; ", e.problems()));
     }
   }
 
@@ -186,8 +185,7 @@ final class DrillEndpoints {
       return NOBODY;
     }
     if (!NAME.matcher(who).matches()) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "who must be 1 to 40 letters, digits, spaces, dots, underscores or hyphens");
     }
     return who;

@@ -84,7 +84,7 @@ final class EventEndpoints {
     try {
       return last.map(Place::parse).orElse(Place.START);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 

@@ -174,7 +174,7 @@ final class ForkEndpoints {
       RunComparison comparison = compare(call.id(), fork, base.alerting());
       return founder.found(other, pace, past, json -> comparison(json, comparison));
     } catch (ForkException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid fork").with("problems", e.problems());
+      throw Problem.badRequest("invalid fork").with("problems", e.problems());
     }
   }
 
@@ -211,7 +211,7 @@ final class ForkEndpoints {
 
   private static TimedCommand command(Addition addition, long atNanos) {
     if (addition.command() == null) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "with: each entry requires a command");
+      throw Problem.badRequest("with: each entry requires a command");
     }
     return new TimedCommand(
         addition.at() == null ? atNanos : nanos(addition.at()), addition.command());
@@ -221,7 +221,7 @@ final class ForkEndpoints {
     try {
       return Quantities.duration(duration).toNanos();
     } catch (IllegalArgumentException | ArithmeticException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 

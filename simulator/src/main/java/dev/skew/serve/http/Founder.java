@@ -74,13 +74,12 @@ final class Founder {
     try {
       scenario = ScenarioReader.read(named.file(), named.text(), named.model());
     } catch (ScenarioException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid scenario")
+      throw Problem.badRequest("invalid scenario")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     }
     int nodes = scenario.topology().nodes().size();
     if (nodes > limits.nodes()) {
-      throw new Problem(
-              StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
               "the scenario has %d nodes, but skew.limits.nodes is %d"
                   .formatted(nodes, limits.nodes()))
           .with("limit", limits.nodes());
@@ -100,8 +99,7 @@ final class Founder {
     MonitoringSetup setup = request.read(scenario);
     // A recording can be larger than a message between servers.
     if (Bodies.text(setup.files()).getBytes(StandardCharsets.UTF_8).length > limits.bodyBytes()) {
-      throw new Problem(
-              StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
               "the rules, routing and profile exceed skew.limits.body (%d bytes)"
                   .formatted(limits.bodyBytes()))
           .with("limit", limits.bodyBytes());
@@ -113,8 +111,7 @@ final class Founder {
   private void requireMemory(Scenario scenario, List<RuleGroup> rules) {
     Optional<String> refusal = budget.refusal(scenario, rules);
     if (refusal.isPresent()) {
-      throw new Problem(StatusCodes.BAD_REQUEST, refusal.get())
-          .with("limit", budget.sandboxBytes());
+      throw Problem.badRequest(refusal.get()).with("limit", budget.sandboxBytes());
     }
   }
 
@@ -123,7 +120,7 @@ final class Founder {
     try {
       return number == null ? null : Model.of(number);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 

@@ -182,8 +182,7 @@ final class HistoryEndpoints {
     try {
       FaultGrammar.parse(command.line());
     } catch (FaultSyntaxException e) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "the command at %s is invalid: %s"
               .formatted(Words.clock(command.atNanos()), e.getMessage()));
     }
@@ -208,7 +207,7 @@ final class HistoryEndpoints {
     try {
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "speed must be a number such as 10, got " + text);
+      throw Problem.badRequest("speed must be a number such as 10, got " + text);
     }
   }
 
@@ -216,7 +215,7 @@ final class HistoryEndpoints {
     try {
       return RecordingReader.read(new StringReader(text));
     } catch (UnreadableRecordingException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -229,8 +228,7 @@ final class HistoryEndpoints {
   private CompletionStage<HttpResponse> report(Call call) {
     String format = call.parameter("format").orElse("json");
     if (!List.of("json", "junit", "openmetrics").contains(format)) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST, "format must be json, junit or openmetrics, got " + format);
+      throw Problem.badRequest("format must be json, junit or openmetrics, got " + format);
     }
     return sandboxes
         .look(call.id(), world -> new Lived(world.request(), world.setup(), world.routing()))

@@ -16,7 +16,6 @@ import dev.skew.serve.sandbox.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** The fields {@code rules}, {@code routing} and {@code profile} of a request. */
@@ -76,8 +75,7 @@ record MonitoringRequest(
 
   void requireRules() {
     if (RuleField.isAbsent(rules)) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "rules is required: the contents of a rule file, a built-in name or a list of files");
     }
   }
@@ -106,6 +104,6 @@ record MonitoringRequest(
             .flatMap(each -> each.problems().stream())
             .map(Object::toString)
             .toList();
-    return new Problem(StatusCodes.BAD_REQUEST, "invalid " + field).with("problems", problems);
+    return Problem.badRequest("invalid " + field).with("problems", problems);
   }
 }

@@ -239,14 +239,14 @@ final class ObservationEndpoints {
 
     Matcher matcher() {
       if (name == null || value == null) {
-        throw new Problem(StatusCodes.BAD_REQUEST, "each matcher requires a name and a value");
+        throw Problem.badRequest("each matcher requires a name and a value");
       }
       Matcher matcher = new Matcher(name, value, isRegex, isEqual == null || isEqual);
       try {
         matcher.toLabelMatcher();
         return matcher;
       } catch (IllegalArgumentException e) {
-        throw new Problem(StatusCodes.BAD_REQUEST, name + ": " + e.getMessage());
+        throw Problem.badRequest(name + ": " + e.getMessage());
       }
     }
   }
@@ -258,22 +258,20 @@ final class ObservationEndpoints {
               if (order.matchers() == null
                   || order.matchers().isEmpty()
                   || order.matchers().contains(null)) {
-                throw new Problem(
-                    StatusCodes.BAD_REQUEST,
+                throw Problem.badRequest(
                     "matchers is required: a non-empty list without null entries");
               }
               List<Matcher> matchers =
                   order.matchers().stream().map(MatcherOrder::matcher).toList();
               if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
-                throw new Problem(
-                    StatusCodes.BAD_REQUEST,
+                throw Problem.badRequest(
                     "at least one matcher must not match the empty string; to silence all"
                         + " alerts, use alertname=~\".+\"");
               }
               long delay = nanos("delay", order.delay(), "0s");
               long lasting = nanos("duration", order.duration(), "1h");
               if (lasting == 0) {
-                throw new Problem(StatusCodes.BAD_REQUEST, "duration: must be greater than zero");
+                throw Problem.badRequest("duration: must be greater than zero");
               }
               return sandboxes
                   .look(call.id(), World::nowNanos)
@@ -299,7 +297,7 @@ final class ObservationEndpoints {
     try {
       return Quantities.duration(duration == null ? usual : duration).toNanos();
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, name + ": " + e.getMessage());
+      throw Problem.badRequest(name + ": " + e.getMessage());
     }
   }
 
@@ -332,8 +330,7 @@ final class ObservationEndpoints {
         .thenCompose(
             question -> {
               if (question.query() == null) {
-                throw new Problem(
-                    StatusCodes.BAD_REQUEST, "query is required; SHOW TABLES lists the tables");
+                throw Problem.badRequest("query is required; SHOW TABLES lists the tables");
               }
               return sandboxes
                   .look(call.id(), world -> new Site(world.tables(), world.dateNanos()))
@@ -348,7 +345,7 @@ final class ObservationEndpoints {
       SqlAnswer answer = database.ask(String.valueOf(question.query()), values);
       return Bodies.json(json -> SqlJson.write(json, answer));
     } catch (SqlQueryException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 }

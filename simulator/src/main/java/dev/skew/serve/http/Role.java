@@ -22,7 +22,7 @@ enum Role {
     try {
       script = FaultGrammar.parse(command.strip());
     } catch (FaultSyntaxException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
     if (this == ON_CALL && !script.isOperatorAct()) {
       throw new Problem(StatusCodes.FORBIDDEN, "only the trainer can inject faults: " + command);

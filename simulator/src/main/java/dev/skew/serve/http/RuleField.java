@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a request field that holds rules. A name is never used as a path or URL. */
@@ -120,6 +119,6 @@ final class RuleField {
   }
 
   private static Problem invalid(String problem) {
-    return new Problem(StatusCodes.BAD_REQUEST, "invalid rules").with("problems", List.of(problem));
+    return Problem.badRequest("invalid rules").with("problems", List.of(problem));
   }
 }

@@ -139,8 +139,7 @@ final class SandboxEndpoints {
     Optional<NamedFault> fault =
         rehearsal.faults().keySet().stream().filter(each -> each.label().equals(label)).findFirst();
     if (fault.isEmpty() && !label.equals("none")) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "fault: '%s' is not in this scenario; expected one of %s, none"
               .formatted(
                   label,
@@ -167,8 +166,7 @@ final class SandboxEndpoints {
         scenario.topology().nodes().stream().map(node -> node.id().name()).toList();
     for (String node : missed == null ? List.<String>of() : missed.nodes()) {
       if (!known.contains(node)) {
-        throw new Problem(
-            StatusCodes.BAD_REQUEST,
+        throw Problem.badRequest(
             "missedScrape: unknown node '" + node + "'" + Nearest.hint(node, known));
       }
     }
@@ -178,8 +176,7 @@ final class SandboxEndpoints {
   private static int hintLevels(@Nullable Integer asked) {
     int levels = asked == null ? DrillLog.ALL_HINTS : asked;
     if (levels < 0 || levels > DrillLog.ALL_HINTS) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "hints must be between 0 (none) and %d (all), got %d"
               .formatted(DrillLog.ALL_HINTS, levels));
     }
@@ -197,7 +194,7 @@ final class SandboxEndpoints {
     try {
       return Pace.running(speed);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 
@@ -339,8 +336,7 @@ final class SandboxEndpoints {
       case "run-until" -> {
         long until = nanos(required(order.until(), "until", "a virtual time such as 5m"));
         if (until < nowNanos || until > endNanos) {
-          throw new Problem(
-              StatusCodes.BAD_REQUEST,
+          throw Problem.badRequest(
               "until must be between the current time (%s s) and the end (%s s), got %s"
                   .formatted(
                       JsonNumbers.seconds(nowNanos), JsonNumbers.seconds(endNanos), order.until()));
@@ -348,15 +344,14 @@ final class SandboxEndpoints {
         yield pace -> pace.rushingTo(until);
       }
       default ->
-          throw new Problem(
-              StatusCodes.BAD_REQUEST,
+          throw Problem.badRequest(
               "action must be pause, resume, speed, step or run-until, got '" + action + "'");
     };
   }
 
   private static <T> T required(@Nullable T value, String name, String what) {
     if (value == null) {
-      throw new Problem(StatusCodes.BAD_REQUEST, name + " is required: " + what);
+      throw Problem.badRequest(name + " is required: " + what);
     }
     return value;
   }
@@ -365,7 +360,7 @@ final class SandboxEndpoints {
     try {
       return Quantities.duration(duration).toNanos();
     } catch (IllegalArgumentException | ArithmeticException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 

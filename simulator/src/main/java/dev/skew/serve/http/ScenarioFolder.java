@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** The scenarios that can be had by name. */
@@ -90,9 +89,7 @@ final class ScenarioFolder {
    */
   Named resolve(@Nullable JsonNode given) {
     if (given == null || given.isNull()) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
-          "scenario is required: a name or the contents of a scenario file");
+      throw Problem.badRequest("scenario is required: a name or the contents of a scenario file");
     }
     if (!given.isTextual()) {
       return new Named(INLINE, given.toString()); // an object of JSON is one of YAML
@@ -113,10 +110,7 @@ final class ScenarioFolder {
   private Named named(String name) {
     String found =
         find(name)
-            .orElseThrow(
-                () ->
-                    new Problem(
-                        StatusCodes.BAD_REQUEST, "unknown scenario '" + name + "'" + hint(name)));
+            .orElseThrow(() -> Problem.badRequest("unknown scenario '" + name + "'" + hint(name)));
     return new Named(found, read(found));
   }
 
@@ -133,8 +127,7 @@ final class ScenarioFolder {
     }
     List<String> matches = names.stream().filter(each -> each.endsWith("/" + name)).toList();
     if (matches.size() > 1) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "ambiguous scenario '" + name + "'; use " + String.join(" or ", matches));
     }
     return matches.stream().findFirst();

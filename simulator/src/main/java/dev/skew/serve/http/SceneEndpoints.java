@@ -33,7 +33,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** What a picture of the cluster is made from. */
 final class SceneEndpoints {
@@ -115,7 +114,7 @@ final class SceneEndpoints {
     OptionalLong at = to.isPresent() ? to : call.nanos("at");
     long after = call.nanos("after").orElse(-1);
     if (from.isPresent() != to.isPresent()) {
-      throw call.malformed("from and to must be specified together, in virtual seconds");
+      throw Problem.badRequest("from and to must be specified together, in virtual seconds");
     }
     CompletionStage<Traffic> now =
         sandboxes.look(
@@ -134,8 +133,7 @@ final class SceneEndpoints {
   private CompletionStage<Traffic> lived(
       Call call, CompletionStage<Traffic> now, long fromNanos, long toNanos) {
     if (toNanos <= fromNanos || toNanos - fromNanos > LONGEST_NANOS) {
-      throw new Problem(
-              StatusCodes.BAD_REQUEST, "to must be later than from, by at most 10 seconds")
+      throw Problem.badRequest("to must be later than from, by at most 10 seconds")
           .with("limit", LONGEST_NANOS / SimTime.SECOND);
     }
     return sandboxes

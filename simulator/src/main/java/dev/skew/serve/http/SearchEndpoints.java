@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for faults that break a promise. */
@@ -117,9 +116,7 @@ final class SearchEndpoints {
       SearchOrder order, ScenarioFolder.Named scenario, Duration duration, List<RuleGroup> rules) {
     int runs = order.runs() == null ? USUAL_RUNS : order.runs();
     if (runs < 1 || runs > MOST_RUNS) {
-      throw new Problem(
-              StatusCodes.BAD_REQUEST,
-              "runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
+      throw Problem.badRequest("runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
           .with("limit", MOST_RUNS);
     }
     Set<PromiseKind> promises = promises(order);
@@ -145,8 +142,7 @@ final class SearchEndpoints {
           PromiseKind.of(label)
               .orElseThrow(
                   () ->
-                      new Problem(
-                          StatusCodes.BAD_REQUEST,
+                      Problem.badRequest(
                           "promises: unknown property '%s'; expected one of %s"
                               .formatted(label, PromiseKind.LABELS))));
     }
@@ -158,11 +154,10 @@ final class SearchEndpoints {
     try {
       grace = Quantities.duration(text == null ? "2m" : text);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "grace: " + e.getMessage());
+      throw Problem.badRequest("grace: " + e.getMessage());
     }
     if (grace.toSeconds() < 1 || grace.compareTo(duration) > 0) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
+      throw Problem.badRequest(
           "grace must be between 1s and the scenario's duration (%s), got %s"
               .formatted(Quantities.duration(duration), Quantities.duration(grace)));
     }

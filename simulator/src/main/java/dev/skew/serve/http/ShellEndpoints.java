@@ -64,9 +64,7 @@ final class ShellEndpoints {
         .thenCompose(
             typed -> {
               if (typed.line() == null) {
-                throw new Problem(
-                    StatusCodes.BAD_REQUEST,
-                    "line is required; send help to list the shell commands");
+                throw Problem.badRequest("line is required; send help to list the shell commands");
               }
               return type(call, session(call, Optional.ofNullable(typed.session())), typed.line());
             })

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** One scenario over many seeds, by every server that there is. */
@@ -85,14 +84,12 @@ final class SweepEndpoints {
                       setup.files());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               if (order.lastSeed() == null) {
-                throw new Problem(
-                    StatusCodes.BAD_REQUEST, "lastSeed is required: an integer such as 200");
+                throw Problem.badRequest("lastSeed is required: an integer such as 200");
               }
               long last = order.lastSeed();
               long count = last - first + 1;
               if (count < 1 || count > MOST_SEEDS) {
-                throw new Problem(
-                        StatusCodes.BAD_REQUEST,
+                throw Problem.badRequest(
                         "seed range %d..%d has size %d; expected 1 to %d seeds"
                             .formatted(first, last, count, MOST_SEEDS))
                     .with("limit", MOST_SEEDS);
@@ -120,8 +117,7 @@ final class SweepEndpoints {
       from = Integer.parseUnsignedInt(call.parameter("from").orElse("0"));
     } catch (NumberFormatException e) {
       return CompletableFuture.failedFuture(
-          new Problem(
-              StatusCodes.BAD_REQUEST, "from must be a number of results to skip, such as 100"));
+          Problem.badRequest("from must be a number of results to skip, such as 100"));
     }
     return JobResponses.of(
         "application/x-ndjson",

@@ -80,7 +80,7 @@ final class TeamEndpoints {
     try {
       return Answers.read("answers", text);
     } catch (BadFileException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, "invalid answers")
+      throw Problem.badRequest("invalid answers")
           .with("problems", e.problems().stream().map(Object::toString).toList());
     }
   }
@@ -95,10 +95,7 @@ final class TeamEndpoints {
     String scenario =
         call.parameter("scenario")
             .orElseThrow(
-                () ->
-                    new Problem(
-                        StatusCodes.BAD_REQUEST,
-                        "scenario is required: a name such as truth-crisis"));
+                () -> Problem.badRequest("scenario is required: a name such as truth-crisis"));
     // An inline scenario may be named like the last part of a built-in one: its runs come first.
     return team.runs(scenario, MOST_RUNS)
         .thenCompose(

@@ -143,7 +143,7 @@ final class TimelineEndpoints {
             .filter(level -> level.label().equals(name))
             .findFirst()
             .orElseThrow(
-                () -> call.malformed("level must be debug, info, warn or error, got " + name));
+                () -> Problem.badRequest("level must be debug, info, warn or error, got " + name));
     return sandboxes.look(
         call.id(),
         world ->

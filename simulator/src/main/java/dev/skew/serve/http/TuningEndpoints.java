@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Alert rules judged by many futures, as {@code skew tune} does it. */
 final class TuningEndpoints {
@@ -73,23 +72,20 @@ final class TuningEndpoints {
     } catch (BadFileException e) {
       throw MonitoringRequest.invalid("rules", e);
     } catch (IllegalArgumentException e) {
-      throw new Problem(StatusCodes.BAD_REQUEST, String.valueOf(e.getMessage()));
+      throw Problem.badRequest(e);
     }
   }
 
   private TuningOrder inScenario(TuningRequest request) throws BadFileException {
     if (request.faults() != null) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST, "faults selects automatic faults; remove it or the scenario");
+      throw Problem.badRequest("faults selects automatic faults; remove it or the scenario");
     }
     ScenarioFolder.Named named = scenarios.resolve(request.scenario()).under(request.model());
     Scenario scenario = founder.read(named, request.monitoring());
     Inputs inputs = Inputs.read(request, scenario, scenario.model());
     Experiment experiment = Experiment.byClass(scenario);
     if (experiment.faults().isEmpty()) {
-      throw new Problem(
-          StatusCodes.BAD_REQUEST,
-          "the scenario has no faults to detect; add a fault to its timeline");
+      throw Problem.badRequest("the scenario has no faults to detect; add a fault to its timeline");
     }
     return inputs.order(
         Tuner.Setup.of(inputs.book(), List.of(experiment), request.seeds()),

@@ -11,7 +11,6 @@ import dev.skew.rehearse.tune.TuningPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,6 +122,6 @@ record TuningRequest(
   }
 
   private static Problem invalid(String detail) {
-    return new Problem(StatusCodes.BAD_REQUEST, detail);
+    return Problem.badRequest(detail);
   }
 }
