@@ -87,13 +87,7 @@ final class DebtEndpoints {
               Trade trade = trade(order);
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               long last = order.lastSeed() == null ? first + 9 : order.lastSeed();
-              long count = last - first + 1;
-              if (count < 2 || count > MOST_SEEDS) {
-                throw Problem.badRequest(
-                        "seed range %d..%d has size %d; expected 2 to %d seeds"
-                            .formatted(first, last, count, MOST_SEEDS))
-                    .with("limit", MOST_SEEDS);
-              }
+              SweepEndpoints.requireSeeds(first, last, 2, MOST_SEEDS);
               return Answers.begun("/api/debts", id -> sweeps.begin(id, trade, first, last));
             });
   }

@@ -25,7 +25,6 @@ import dev.skew.serve.sandbox.Past;
 import dev.skew.serve.sandbox.Plan;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.World;
-import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +147,7 @@ final class ForkEndpoints {
   }
 
   private CompletionStage<HttpResponse> found(Call call, ForkOrder order, Base base) {
-    long at = order.at() == null ? base.nowNanos() : nanos(order.at());
+    long at = order.at() == null ? base.nowNanos() : SandboxEndpoints.nanos(order.at());
     List<TimedCommand> with =
         Objects.requireNonNullElse(order.with(), List.<Addition>of()).stream()
             .map(each -> command(each, at))
@@ -214,15 +213,8 @@ final class ForkEndpoints {
       throw Problem.badRequest("with: each entry requires a command");
     }
     return new TimedCommand(
-        addition.at() == null ? atNanos : nanos(addition.at()), addition.command());
-  }
-
-  private static long nanos(String duration) {
-    try {
-      return Quantities.duration(duration).toNanos();
-    } catch (IllegalArgumentException | ArithmeticException e) {
-      throw Problem.badRequest(e);
-    }
+        addition.at() == null ? atNanos : SandboxEndpoints.nanos(addition.at()),
+        addition.command());
   }
 
   /** Commands that are left out are simply not given; faults of the timeline have to be named. */

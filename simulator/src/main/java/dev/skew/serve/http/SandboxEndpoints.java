@@ -356,7 +356,7 @@ final class SandboxEndpoints {
     return value;
   }
 
-  private static long nanos(String duration) {
+  static long nanos(String duration) {
     try {
       return Quantities.duration(duration).toNanos();
     } catch (IllegalArgumentException | ArithmeticException e) {

@@ -87,18 +87,23 @@ final class SweepEndpoints {
                 throw Problem.badRequest("lastSeed is required: an integer such as 200");
               }
               long last = order.lastSeed();
-              long count = last - first + 1;
-              if (count < 1 || count > MOST_SEEDS) {
-                throw Problem.badRequest(
-                        "seed range %d..%d has size %d; expected 1 to %d seeds"
-                            .formatted(first, last, count, MOST_SEEDS))
-                    .with("limit", MOST_SEEDS);
-              }
+              requireSeeds(first, last, 1, MOST_SEEDS);
               return Answers.begun(
                   "/api/sweeps",
                   setup.notes(),
                   id -> sweeps.begin(id, workload, first, last, setup.notes()));
             });
+  }
+
+  /** Rejects a range of seeds, both ends included, that is too small or too large. */
+  static void requireSeeds(long first, long last, long least, long most) {
+    long count = last - first + 1;
+    if (count < least || count > most) {
+      throw Problem.badRequest(
+              "seed range %d..%d has size %d; expected %d to %d seeds"
+                  .formatted(first, last, count, least, most))
+          .with("limit", most);
+    }
   }
 
   private static String id(Call call) {
