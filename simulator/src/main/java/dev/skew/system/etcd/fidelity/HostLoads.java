@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** How busy the host was during each block of requests, where a {@code *_blocks.csv} tells. */
 final class HostLoads {
@@ -20,14 +19,12 @@ final class HostLoads {
     this.setup = setup;
   }
 
-  /**
-   * Reads a table of blocks.
-   *
-   * @param table null when the folder has none
-   * @param setup the columns that both files have and that tell blocks apart
-   */
-  static HostLoads read(@Nullable CsvTable table, Problems problems, String... setup) {
-    HostLoads read = new HostLoads(List.of(setup));
+  /** Reads a file of blocks, if the folder has it. Its other columns identify a block. */
+  static HostLoads read(RecordingFile blocks, Map<String, CsvTable> tables, Problems problems) {
+    HostLoads read =
+        new HostLoads(
+            blocks.columns().stream().filter(each -> !each.equals(LOAD_AVERAGE)).toList());
+    CsvTable table = tables.get(blocks.fileName());
     if (table != null) {
       for (Row row : table.rows()) {
         if (!row.text(LOAD_AVERAGE).isBlank()) {

@@ -28,16 +28,7 @@ final class LatencyFiles {
   static List<Experiment> readPutLatency(
       CsvTable table, Map<String, CsvTable> tables, Problems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    HostLoads loads =
-        HostLoads.read(
-            tables.get(RecordingFile.PUT_LATENCY_BLOCKS.fileName()),
-            problems,
-            "n_nodes",
-            "net",
-            "disk",
-            "delay_ms",
-            "op",
-            "target");
+    HostLoads loads = HostLoads.read(RecordingFile.PUT_LATENCY_BLOCKS, tables, problems);
     Columns.groups(table.rows(), "n_nodes", "net", "disk", "delay_ms")
         .forEach(
             (columns, rows) -> {
@@ -73,14 +64,7 @@ final class LatencyFiles {
   static List<Experiment> readLoss(
       CsvTable table, Map<String, CsvTable> tables, Problems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    HostLoads loads =
-        HostLoads.read(
-            tables.get(RecordingFile.LOSS_BLOCKS.fileName()),
-            problems,
-            "n_nodes",
-            "delay_ms",
-            "loss_pct",
-            "target");
+    HostLoads loads = HostLoads.read(RecordingFile.LOSS_BLOCKS, tables, problems);
     Columns.groups(table.rows(), "n_nodes", "delay_ms", "loss_pct")
         .forEach(
             (columns, rows) -> {
@@ -99,14 +83,7 @@ final class LatencyFiles {
   static List<Experiment> readSlowMember(
       CsvTable table, Map<String, CsvTable> tables, Problems problems) {
     List<Experiment> experiments = new ArrayList<>();
-    HostLoads loads =
-        HostLoads.read(
-            tables.get(RecordingFile.SLOW_MEMBER_BLOCKS.fileName()),
-            problems,
-            "n_nodes",
-            "reorder",
-            "slow_role",
-            "target");
+    HostLoads loads = HostLoads.read(RecordingFile.SLOW_MEMBER_BLOCKS, tables, problems);
     Columns.groups(table.rows(), "n_nodes", "reorder", "slow_role")
         .forEach(
             (columns, rows) -> {
