@@ -71,19 +71,13 @@ public final class PlainRules {
     if (rule instanceof Rule.Alerting alert) {
       putDuration(fields, "for", alert.forMillis());
       putDuration(fields, "keep_firing_for", alert.keepFiringForMillis());
-      fields.put("labels", texts(alert.labels()));
-      fields.put("annotations", texts(alert.annotations()));
+      fields.put("labels", AlertTemplate.texts(alert.labels()));
+      fields.put("annotations", AlertTemplate.texts(alert.annotations()));
     } else if (rule instanceof Rule.Recording recording) {
       fields.put("labels", new TreeMap<>(recording.labels().toMap()));
     }
     fields.values().removeIf(value -> value instanceof Map<?, ?> map && map.isEmpty());
     return fields;
-  }
-
-  private static Map<String, String> texts(Map<String, AlertTemplate> templates) {
-    Map<String, String> texts = new TreeMap<>();
-    templates.forEach((name, template) -> texts.put(name, template.text()));
-    return texts;
   }
 
   private static void putDuration(Map<String, Object> fields, String key, long millis) {

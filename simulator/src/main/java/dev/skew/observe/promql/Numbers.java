@@ -81,16 +81,9 @@ public final class Numbers {
 
   /** The fewest digits that say this number and no other, without an exponent. */
   public static String format(double value) {
-    if (Double.isNaN(value)) {
-      return "NaN";
-    }
-    if (Double.isInfinite(value)) {
-      return value > 0 ? "+Inf" : "-Inf";
-    }
-    if (value == 0) {
-      return 1 / value < 0 ? "-0" : "0";
-    }
-    return FloatText.digits(value).toPlainString();
+    return Double.isFinite(value) && value != 0
+        ? FloatText.digits(value).toPlainString()
+        : FloatText.plain(value);
   }
 
   /** The same, with an exponent where many zeros would stand, as Go's {@code %v} has it. */

@@ -3,6 +3,8 @@ package dev.skew.observe.template;
 import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.template.Execution.Failure;
 import dev.skew.observe.template.Parser.Parsed;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -52,6 +54,13 @@ public final class AlertTemplate {
   /** As it was written. */
   public String text() {
     return text;
+  }
+
+  /** The source text of each template, sorted by name. */
+  public static Map<String, String> texts(Map<String, AlertTemplate> templates) {
+    Map<String, String> texts = new TreeMap<>();
+    templates.forEach((name, template) -> texts.put(name, template.text()));
+    return texts;
   }
 
   /** Whether it says the same of every alert. */

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Rules and the alerts that they raise. An evaluation takes no virtual time. */
 final class RuleEndpoints {
@@ -132,8 +131,8 @@ final class RuleEndpoints {
     json.writeStringField("state", state(status).label());
     Json.writeSeconds("duration", rule.forMillis() * NANOS_PER_MILLI, json);
     Json.writeSeconds("keepFiringFor", rule.keepFiringForMillis() * NANOS_PER_MILLI, json);
-    JsonText.strings(json, "labels", texts(rule.labels()));
-    JsonText.strings(json, "annotations", texts(rule.annotations()));
+    JsonText.strings(json, "labels", AlertTemplate.texts(rule.labels()));
+    JsonText.strings(json, "annotations", AlertTemplate.texts(rule.annotations()));
   }
 
   /** That of the alert that has come furthest. */
@@ -142,12 +141,6 @@ final class RuleEndpoints {
         .map(RuleStatus.Alert::state)
         .max(AlertState::compareTo)
         .orElse(AlertState.INACTIVE);
-  }
-
-  private static Map<String, String> texts(Map<String, AlertTemplate> templates) {
-    Map<String, String> texts = new TreeMap<>();
-    templates.forEach((name, template) -> texts.put(name, template.text()));
-    return texts;
   }
 
   private void writeEvaluation(RuleStatus status, JsonGenerator json) throws IOException {
