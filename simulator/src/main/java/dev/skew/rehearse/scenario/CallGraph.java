@@ -63,45 +63,23 @@ public record CallGraph(
   }
 
   /** How a caller measures its callees' latencies. */
-  public enum LatencyMeter implements Labelled {
+  public enum LatencyMeter implements Labelled.ByName {
     /** Not at all: instances are asked in turn. */
-    NOTHING("nothing"),
+    NOTHING,
     /** As the difference of two readings of the time of day. */
-    WALL_CLOCK("wall-clock"),
-    MONOTONIC("monotonic");
-
-    private final String label;
-
-    LatencyMeter(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    WALL_CLOCK,
+    MONOTONIC
   }
 
   /** By what load is shed. */
-  public enum ShedPolicy implements Labelled {
-    NONE("none"),
+  public enum ShedPolicy implements Labelled.ByName {
+    NONE,
     /** What is not critical, once so many wait. */
-    QUEUE_LENGTH("queue-length"),
+    QUEUE_LENGTH,
     /** What has waited too long (controlled delay). */
-    CODEL("codel"),
+    CODEL,
     /** Whatever is not critical. */
-    NON_CRITICAL("non-critical");
-
-    private final String label;
-
-    ShedPolicy(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    NON_CRITICAL
   }
 
   /**
@@ -211,22 +189,11 @@ public record CallGraph(
   }
 
   /** What a cache is used for. */
-  public enum CacheMode implements Labelled {
-    OFF("off"),
+  public enum CacheMode implements Labelled.ByName {
+    OFF,
     /** While entries live. */
-    ON("on"),
+    ON,
     /** Whatever their age. */
-    STALE("stale");
-
-    private final String label;
-
-    CacheMode(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    STALE
   }
 }

@@ -25,22 +25,11 @@ public sealed interface Distribution {
   }
 
   /** What a spread looks like. */
-  enum Shape implements Labelled {
-    UNIFORM("uniform"),
-    NORMAL("normal"),
-    PARETO("pareto"),
-    PARETONORMAL("paretonormal"),
-    LOGNORMAL("lognormal");
-
-    private final String label;
-
-    Shape(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+  enum Shape implements Labelled.ByName {
+    UNIFORM,
+    NORMAL,
+    PARETO,
+    PARETONORMAL,
+    LOGNORMAL
   }
 }

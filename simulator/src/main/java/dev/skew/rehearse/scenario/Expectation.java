@@ -116,24 +116,13 @@ public record Expectation(
   }
 
   /** When within a span it must hold. */
-  public enum Edge implements Labelled {
+  public enum Edge implements Labelled.ByName {
     /** At its end, over all of it: what has been counted by then. */
-    END("end"),
+    END,
     /** At some instant of it. */
-    ANY("any"),
+    ANY,
     /** At every instant of it. */
-    ALWAYS("always");
-
-    private final String label;
-
-    Edge(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    ALWAYS
   }
 
   /** In how many runs. */
@@ -156,22 +145,11 @@ public record Expectation(
   }
 
   /** What checkers must say of a property. */
-  public enum Verdict implements Labelled {
-    HOLDS("holds"),
+  public enum Verdict implements Labelled.ByName {
+    HOLDS,
     /** It is violated; a violation then does not stop the run. */
-    VIOLATED("violated"),
+    VIOLATED,
     /** Either will do; a violation then does not stop the run. */
-    OPEN("open");
-
-    private final String label;
-
-    Verdict(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    OPEN
   }
 }

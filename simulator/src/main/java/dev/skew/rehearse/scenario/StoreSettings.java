@@ -95,28 +95,17 @@ public record StoreSettings(
   }
 
   /** How a store tells which of two versions is the later. */
-  public enum Versioning implements Labelled {
+  public enum Versioning implements Labelled.ByName {
     /** By causality; what is concurrent is kept side by side. */
-    VECTOR_CLOCK("vector-clock"),
+    VECTOR_CLOCK,
     /** By the coordinator's physical clock: skew loses writes. */
-    LAST_WRITE_WINS("last-write-wins"),
+    LAST_WRITE_WINS,
     /** By a hybrid logical clock. */
-    HLC("hlc"),
+    HLC,
     /** Values that merge by themselves. */
-    CRDT("crdt"),
+    CRDT,
     /** By the physical clock of one node. */
-    DB_TIMESTAMP("db-timestamp");
-
-    private final String label;
-
-    Versioning(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    DB_TIMESTAMP;
 
     /** Whether a version is one timestamp. */
     public boolean isByTimestamp() {

@@ -58,27 +58,16 @@ public record Topology(List<Region> regions, List<Node> nodes) {
   }
 
   /** The built-in roles. */
-  public enum Role implements Labelled {
+  public enum Role implements Labelled.ByName {
     /** A voter of the consensus group. */
-    ETCD("etcd"),
+    ETCD,
     /** A replica of the quorum store. */
-    STORE("store"),
+    STORE,
     /** A MySQL server: the first is the primary, the others its replicas. */
-    MYSQL("mysql"),
+    MYSQL,
     /** An instance of a service. */
-    SERVICE("service"),
+    SERVICE,
     /** Where clients run. */
-    CLIENT("client");
-
-    private final String label;
-
-    Role(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    CLIENT
   }
 }

@@ -201,26 +201,15 @@ public record Workload(
   }
 
   /** How a client finds the node that it asks. */
-  public enum Way implements Labelled {
+  public enum Way implements Labelled.ByName {
     /** Every node in turn. */
-    ROUND_ROBIN("round-robin"),
+    ROUND_ROBIN,
     /** Whoever leads as far as the client has heard. */
-    LEADER("leader"),
+    LEADER,
     /** The nodes of the nearest region in turn. */
-    NEAREST_REGION("nearest-region"),
+    NEAREST_REGION,
     /** Always the same node; a file writes its name. */
-    FIXED("fixed");
-
-    private final String label;
-
-    Way(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+    FIXED
   }
 
   /**

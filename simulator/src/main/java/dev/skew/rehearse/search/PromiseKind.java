@@ -1,5 +1,6 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.kernel.text.Keyword;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -7,32 +8,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What a search may be told to break. */
-public enum PromiseKind {
+public enum PromiseKind implements Keyword {
   /** What the checkers judge in every run, and invariants that the scenario names. */
-  INVARIANT("invariant"),
+  INVARIANT,
   /** What the scenario expects of measures and events in every run. */
-  SERVICE_LEVEL("service-level"),
+  SERVICE_LEVEL,
   /** Gold of a drill, as far as it needs no person: paged in two minutes, nothing lost. */
-  MEDAL("medal"),
+  MEDAL,
   /** Somebody is paged before users have been served badly for too long. */
-  ALERT("alert");
+  ALERT;
 
   /** All labels, for people. */
   public static final String LABELS =
       Arrays.stream(values()).map(PromiseKind::label).collect(Collectors.joining(", "));
 
-  private final String label;
-
-  PromiseKind(String label) {
-    this.label = label;
-  }
-
-  public String label() {
-    return label;
-  }
-
   public static Optional<PromiseKind> of(String label) {
-    return Arrays.stream(values()).filter(each -> each.label.equals(label)).findFirst();
+    return Arrays.stream(values()).filter(each -> each.label().equals(label)).findFirst();
   }
 
   /** Those that are meant where none is named. */

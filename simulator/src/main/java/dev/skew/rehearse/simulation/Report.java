@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.scenario.Model;
 import java.util.Collections;
 import java.util.List;
@@ -115,24 +116,13 @@ public record Report(
   }
 
   /** In how many runs of a sweep an expectation has to be met. */
-  public enum Scope {
+  public enum Scope implements Keyword {
     /** In each of them. */
-    EVERY_SEED("every-seed"),
+    EVERY_SEED,
     /** In at least one: how a scenario says that what it does can go wrong. */
-    SOME_SEED("some-seed"),
+    SOME_SEED,
     /** In none: somebody wanted no more of the run before its time had come. */
-    NO_SEED("no-seed");
-
-    private final String label;
-
-    Scope(String label) {
-      this.label = label;
-    }
-
-    /** As results name it. */
-    public String label() {
-      return label;
-    }
+    NO_SEED
   }
 
   /**

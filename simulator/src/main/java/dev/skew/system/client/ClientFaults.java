@@ -34,9 +34,9 @@ final class ClientFaults {
   private static final Flag<Double> LOAD =
       Flag.number("factor", null, "multiplier of the scenario's request rate; 0 stops requests");
   private static final Flag<Front> OF =
-      Flag.choice("of", Front.values(), Front::label, Front.ALL, "target system");
+      Flag.choice("of", Front.values(), Front.ALL, "target system");
   private static final Flag<Scope> SCOPE =
-      Flag.choice("scope", Scope.values(), Scope::label, Scope.ALL, "writes to reject");
+      Flag.choice("scope", Scope.values(), Scope.ALL, "writes to reject");
 
   static final List<FaultType<?>> ALL =
       List.of(

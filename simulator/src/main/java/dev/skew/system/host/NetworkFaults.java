@@ -33,7 +33,6 @@ final class NetworkFaults {
       Flag.choice(
           "direction",
           Direction.values(),
-          Direction::label,
           Direction.BOTH,
           "traffic to affect, as seen from the target nodes");
   private static final Flag<NodeSelector> PEERS =
@@ -50,7 +49,6 @@ final class NetworkFaults {
       Flag.choice(
           "distribution",
           NetworkFault.Spread.values(),
-          NetworkFault.Spread::label,
           NetworkFault.Spread.UNIFORM,
           "jitter distribution");
   private static final Flag<Double> PROBABILITY =

@@ -28,7 +28,6 @@ final class NodeFaults {
       Flag.choice(
           "kind",
           NodeFault.CrashKind.values(),
-          NodeFault.CrashKind::label,
           NodeFault.CrashKind.POWER,
           "data left on disk: all writes, synced writes only, or a torn last record");
   private static final Flag<Duration> DOWN =
@@ -39,7 +38,6 @@ final class NodeFaults {
       Flag.choice(
           "fault",
           NodeFault.DiskTrouble.values(),
-          NodeFault.DiskTrouble::label,
           null,
           "failure mode: slow syncs, blocked writes or rejected writes");
   private static final Flag<Duration> SYNC_LATENCY =

@@ -26,16 +26,11 @@ final class TimeFaults {
       Flag.signedDuration("by", null, "step size, such as +30s or -5m");
   private static final Flag<TimeFault.LeapMode> LEAP_MODE =
       Flag.choice(
-          "mode",
-          TimeFault.LeapMode.values(),
-          TimeFault.LeapMode::label,
-          TimeFault.LeapMode.REPEAT,
-          "leap second handling");
+          "mode", TimeFault.LeapMode.values(), TimeFault.LeapMode.REPEAT, "leap second handling");
   private static final Flag<TimeFault.NtpState> NTP_STATE =
       Flag.choice(
           "state",
           TimeFault.NtpState.values(),
-          TimeFault.NtpState::label,
           null,
           "stop the daemon, start it, step the clock now, or use a wrong time source");
   private static final Flag<Duration> NTP_ERROR =

@@ -51,7 +51,6 @@ final class MysqlFaults {
       Flag.choice(
           "thread",
           Threads.values(),
-          Threads::label,
           Threads.BOTH,
           "replication thread: receiver, applier or both");
   private static final Flag<Boolean> FORCE =
@@ -64,7 +63,6 @@ final class MysqlFaults {
       Flag.choice(
           "recovery",
           Recovery.values(),
-          Recovery::label,
           Recovery.AUTO,
           "recovery method; auto uses the binary log if it is complete, otherwise a clone");
   private static final Flag<String> SOURCE = required("source", "server to replicate from");

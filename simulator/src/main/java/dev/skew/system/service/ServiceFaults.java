@@ -64,7 +64,6 @@ final class ServiceFaults {
       Flag.choice(
           "as",
           FailureKind.values(),
-          FailureKind::label,
           FailureKind.ERROR,
           "failure mode: an error or an unusable response");
   private static final Flag<Double> EXTRA = frequency("rate", null, "additional request rate");
@@ -73,7 +72,6 @@ final class ServiceFaults {
       Flag.choice(
           "state",
           BreakerState.values(),
-          BreakerState::label,
           null,
           "force open (block calls), force closed (allow calls), or automatic");
   private static final Flag<Integer> RETRY_COUNT =
@@ -90,14 +88,9 @@ final class ServiceFaults {
   private static final Flag<Double> MARGIN =
       Flag.probability("margin", 0.5, "margin added to the sum of downstream timeouts");
   private static final Flag<Switch> SWITCH =
-      Flag.choice("state", Switch.values(), Switch::label, Switch.ON, "enable or disable");
+      Flag.choice("state", Switch.values(), Switch.ON, "enable or disable");
   private static final Flag<ShedPolicy> POLICY =
-      Flag.choice(
-          "by",
-          ShedPolicy.values(),
-          ShedPolicy::label,
-          ShedPolicy.NON_CRITICAL,
-          "load shedding policy");
+      Flag.choice("by", ShedPolicy.values(), ShedPolicy.NON_CRITICAL, "load shedding policy");
   private static final Flag<Integer> LIMIT =
       Flag.count("limit", 10, "maximum queue length, with --by queue-length");
   private static final Flag<Double> ADMITTED =
@@ -106,16 +99,11 @@ final class ServiceFaults {
       Flag.choice(
           "mode",
           CacheMode.values(),
-          CacheMode::label,
           CacheMode.STALE,
           "bypass the cache, serve entries within their TTL, or also serve stale ones");
   private static final Flag<OnError> ON_ERROR =
       Flag.choice(
-          "on-error",
-          OnError.values(),
-          OnError::label,
-          OnError.KEEP,
-          "action on a cache entry when a read fails");
+          "on-error", OnError.values(), OnError.KEEP, "action on a cache entry when a read fails");
 
   static final List<FaultType<?>> ALL =
       List.of(

@@ -1,22 +1,13 @@
 package dev.skew.world.check;
 
+import dev.skew.kernel.text.Keyword;
+
 /** What a checker concludes. */
-public enum Verdict {
+public enum Verdict implements Keyword {
   /** Everything was examined and nothing was wrong. */
-  PASSED("passed"),
+  PASSED,
   /** At least one violation was found. */
-  FAILED("failed"),
+  FAILED,
   /** No violation was found, but something could not be examined within the stated bound. */
-  UNDECIDED("undecided");
-
-  private final String label;
-
-  Verdict(String label) {
-    this.label = label;
-  }
-
-  /** The verdict as reports write it. */
-  public String label() {
-    return label;
-  }
+  UNDECIDED
 }

@@ -1,22 +1,13 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
+
 /** Which way a network fault works, seen from the chosen nodes. */
-public enum Direction {
+public enum Direction implements Keyword {
   /** What they send and what they are sent. */
-  BOTH("both"),
+  BOTH,
   /** What they send, as {@code tc qdisc ... netem} on a node's interface. */
-  OUTBOUND("outbound"),
+  OUTBOUND,
   /** What they are sent, as {@code iptables -A INPUT}. */
-  INBOUND("inbound");
-
-  private final String label;
-
-  Direction(String label) {
-    this.label = label;
-  }
-
-  /** The word as commands write it. */
-  public String label() {
-    return label;
-  }
+  INBOUND
 }

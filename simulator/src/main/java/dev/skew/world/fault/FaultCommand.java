@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,21 +57,11 @@ public record FaultCommand(
   }
 
   /** What a choice of nodes must be, role by role, counted over the nodes of that role. */
-  public enum Require {
-    ANY("any"),
+  public enum Require implements Keyword {
+    ANY,
     /** Fewer than half of every role that was touched. */
-    MINORITY("minority"),
+    MINORITY,
     /** More than half of every role that was touched. */
-    MAJORITY("majority");
-
-    private final String label;
-
-    Require(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    MAJORITY
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
 /** A fault of links, in tc-netem's terms. */
@@ -35,22 +36,12 @@ public sealed interface NetworkFault extends Fault {
   }
 
   /** How the spread around a delay is distributed; netem's {@code distribution}. */
-  enum Spread {
-    UNIFORM("uniform"),
-    NORMAL("normal"),
-    PARETO("pareto"),
-    PARETONORMAL("paretonormal"),
-    LOGNORMAL("lognormal");
-
-    private final String label;
-
-    Spread(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  enum Spread implements Keyword {
+    UNIFORM,
+    NORMAL,
+    PARETO,
+    PARETONORMAL,
+    LOGNORMAL
   }
 
   /** Nothing gets through between the chosen nodes and their peers, and nobody is told. */

@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 import java.util.Set;
 
@@ -34,43 +35,23 @@ public sealed interface NodeFault extends Fault {
   }
 
   /** What a crash leaves on the disk. */
-  enum CrashKind {
+  enum CrashKind implements Keyword {
     /** {@code kill -9}: the kernel lives on and writes what the process had handed to it. */
-    KILL("kill"),
+    KILL,
     /** Power fails: what was not synced is gone. */
-    POWER("power"),
+    POWER,
     /** Power fails in the middle of a write: the last record is there in part. */
-    TORN("torn");
-
-    private final String label;
-
-    CrashKind(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    TORN
   }
 
   /** How a disk misbehaves. */
-  enum DiskTrouble {
+  enum DiskTrouble implements Keyword {
     /** Every sync takes longer. */
-    SLOW("slow"),
+    SLOW,
     /** Writes wait until the fault is over. */
-    STALL("stall"),
+    STALL,
     /** Writes are refused: no space left. */
-    FULL("full");
-
-    private final String label;
-
-    DiskTrouble(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    FULL
   }
 
   /** The process dies; it starts again when the fault ends, or by a restart. */

@@ -1,6 +1,7 @@
 package dev.skew.world.fault;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.fault.FaultCommand.Require;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.topology.NodeId;
@@ -61,31 +62,20 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
   }
 
   /** Those who stand in a relation to the others. */
-  public enum Group implements Amount {
-    ALL("all"),
+  public enum Group implements Amount, Keyword {
+    ALL,
     /** Who leads the consensus group when the command runs. */
-    LEADER("leader"),
+    LEADER,
     /** One, drawn, of the others of the leader's role. */
-    FOLLOWER("follower"),
+    FOLLOWER,
     /** All the others of the leader's role. */
-    FOLLOWERS("followers"),
+    FOLLOWERS,
     /** As many as can go without a role losing its majority. */
-    MINORITY("minority"),
+    MINORITY,
     /** As few as leave every role without its majority. */
-    MAJORITY("majority"),
+    MAJORITY,
     /** Everyone else, clients too; only at the other end of links. */
-    REST("rest");
-
-    private final String label;
-
-    Group(String label) {
-      this.label = label;
-    }
-
-    /** The word as commands write it. */
-    public String label() {
-      return label;
-    }
+    REST
   }
 
   public static NodeSelector of(Amount amount) {

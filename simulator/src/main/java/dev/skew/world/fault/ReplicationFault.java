@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
 /** What is done to asynchronous replication, by misfortune or by hand; MySQL's words. */
@@ -27,20 +28,10 @@ public sealed interface ReplicationFault extends Fault {
   }
 
   /** Which of a replica's threads. */
-  enum Threads {
-    IO("io"),
-    SQL("sql"),
-    BOTH("both");
-
-    private final String label;
-
-    Threads(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  enum Threads implements Keyword {
+    IO,
+    SQL,
+    BOTH
   }
 
   /**
@@ -111,23 +102,13 @@ public sealed interface ReplicationFault extends Fault {
   record ReadOnly(boolean on) implements ReplicationFault {}
 
   /** How a server that is added gets what was committed before it came. */
-  enum Recovery {
+  enum Recovery implements Keyword {
     /** From the primary's log if that still has all of it, else as a copy. */
-    AUTO("auto"),
+    AUTO,
     /** As a copy of the primary (the clone plugin). */
-    CLONE("clone"),
+    CLONE,
     /** From the primary's log. */
-    INCREMENTAL("incremental");
-
-    private final String label;
-
-    Recovery(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    INCREMENTAL
   }
 
   /** A server that replicates from nobody becomes a replica of the primary. */

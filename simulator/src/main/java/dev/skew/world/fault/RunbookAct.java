@@ -1,5 +1,7 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
+
 /**
  * What a runbook has operators do where no tool of the store has a command for it; none of it is a
  * fault.
@@ -36,23 +38,17 @@ public sealed interface RunbookAct extends Fault {
   record ResumeWrites(Front of) implements RunbookAct {}
 
   /** Whose clients. */
-  enum Front {
-    ALL("all", ""),
-    CONSENSUS("consensus", "etcd"),
-    STORE("store", "store"),
-    REPLICAS("replicas", "mysql"),
-    SERVICES("services", "service");
+  enum Front implements Keyword {
+    ALL(""),
+    CONSENSUS("etcd"),
+    STORE("store"),
+    REPLICAS("mysql"),
+    SERVICES("service");
 
-    private final String label;
     private final String role;
 
-    Front(String label, String role) {
-      this.label = label;
+    Front(String role) {
       this.role = role;
-    }
-
-    public String label() {
-      return label;
     }
 
     /** The role of the nodes behind it, empty for all. */
@@ -62,19 +58,9 @@ public sealed interface RunbookAct extends Fault {
   }
 
   /** Which writes. */
-  enum Scope {
-    ALL("all"),
+  enum Scope implements Keyword {
+    ALL,
     /** Those that the workload does not call critical. */
-    NON_CRITICAL("non-critical");
-
-    private final String label;
-
-    Scope(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    NON_CRITICAL
   }
 }

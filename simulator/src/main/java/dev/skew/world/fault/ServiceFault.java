@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 import java.util.Set;
 
@@ -62,108 +63,48 @@ public sealed interface ServiceFault extends Fault {
   }
 
   /** How requests fail. */
-  enum FailureKind {
+  enum FailureKind implements Keyword {
     /** With an error. */
-    ERROR("error"),
+    ERROR,
     /** With an answer that looks right and is of no use: a bad value in the store itself. */
-    INVALID("invalid");
-
-    private final String label;
-
-    FailureKind(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    INVALID
   }
 
   /** Who decides about a breaker. */
-  enum BreakerState {
+  enum BreakerState implements Keyword {
     /** Nothing passes. */
-    OPEN("open"),
+    OPEN,
     /** Everything passes. */
-    CLOSED("closed"),
+    CLOSED,
     /** The breaker itself. */
-    AUTO("auto");
-
-    private final String label;
-
-    BreakerState(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    AUTO
   }
 
   /** By what load is shed. */
-  enum ShedPolicy {
-    NONE("none"),
-    QUEUE_LENGTH("queue-length"),
-    CODEL("codel"),
-    NON_CRITICAL("non-critical");
-
-    private final String label;
-
-    ShedPolicy(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  enum ShedPolicy implements Keyword {
+    NONE,
+    QUEUE_LENGTH,
+    CODEL,
+    NON_CRITICAL
   }
 
   /** What a cache is used for. */
-  enum CacheMode {
-    OFF("off"),
-    ON("on"),
-    STALE("stale");
-
-    private final String label;
-
-    CacheMode(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  enum CacheMode implements Keyword {
+    OFF,
+    ON,
+    STALE
   }
 
   /** What becomes of a cached value when a read fails. */
-  enum OnError {
-    KEEP("keep"),
-    DELETE("delete");
-
-    private final String label;
-
-    OnError(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  enum OnError implements Keyword {
+    KEEP,
+    DELETE
   }
 
   /** Whether something is used. */
-  enum Switch {
-    ON("on"),
-    OFF("off");
-
-    private final String label;
-
-    Switch(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  enum Switch implements Keyword {
+    ON,
+    OFF
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.skew.world.fault;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
 /** A fault of a node's physical clock, or of what disciplines it. */
@@ -24,47 +25,27 @@ public sealed interface TimeFault extends Fault {
   }
 
   /** How a clock takes an inserted leap second. */
-  enum LeapMode {
+  enum LeapMode implements Keyword {
     /** Falls back as the leap second begins: 23:59:59 twice, as the Linux kernel does. */
-    REPEAT("repeat"),
+    REPEAT,
     /** Takes no notice, then is set back when the leap second is over: 00:00:00 twice. */
-    STEP("step"),
+    STEP,
     /** Runs slow for a day around it, as public time servers do. */
-    SMEAR("smear"),
+    SMEAR,
     /** Takes no notice and is a second ahead until something corrects it. */
-    IGNORE("ignore");
-
-    private final String label;
-
-    LeapMode(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    IGNORE
   }
 
   /** What becomes of NTP on a node. */
-  enum NtpState {
+  enum NtpState implements Keyword {
     /** The daemon stops, or reaches no server; the clock runs free. */
-    OFF("off"),
+    OFF,
     /** The daemon runs, as the scenario set it up. */
-    ON("on"),
+    ON,
     /** The clock is stepped to its server's time once, now: {@code ntpdate -b}. */
-    SYNC("sync"),
+    SYNC,
     /** The server itself is wrong. */
-    WRONG("wrong");
-
-    private final String label;
-
-    NtpState(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+    WRONG
   }
 
   /**

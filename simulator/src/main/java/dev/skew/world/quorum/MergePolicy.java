@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.kv.MergedValue;
 import dev.skew.world.quorum.SiblingRow.Version;
 import java.util.Collection;
@@ -12,28 +13,17 @@ import java.util.Set;
  * What a store makes of versions that stand side by side, as the merge functions of Couchbase's
  * custom conflict resolution do; what a policy cannot decide is for somebody to decide.
  */
-public enum MergePolicy {
+public enum MergePolicy implements Keyword {
   /** Nothing: clients that read them merge, or an operator. */
-  MANUAL("manual"),
+  MANUAL,
   /** All that is in any of them, as Dynamo's carts (2007, section 4.4): nothing is lost. */
-  UNION("union"),
+  UNION,
   /** The longest of them; two of the same length are undecided. */
-  LONGEST("longest"),
+  LONGEST,
   /** The one whose coordinator stands last in the ring's list; two of one node are undecided. */
-  HIGHEST_WRITER("highest-writer"),
+  HIGHEST_WRITER,
   /** The one with the latest wall clock of its coordinator: last write wins, after all. */
-  NEWEST("newest");
-
-  private final String label;
-
-  MergePolicy(String label) {
-    this.label = label;
-  }
-
-  /** The name as scenarios and commands write it. */
-  public String label() {
-    return label;
-  }
+  NEWEST;
 
   /**
    * What versions become.

@@ -1,34 +1,25 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.text.Keyword;
+
 /** How a keyspace tells versions of a row apart, and what becomes of two that clash. */
-public enum Versioning {
+public enum Versioning implements Keyword {
   /**
    * Dotted version vectors: concurrent versions are kept as siblings until a client that has seen
    * them writes (Riak KV 2; Preguiça et al. 2010). Nothing is lost, somebody has to merge.
    */
-  VECTOR_CLOCK("vector-clock"),
+  VECTOR_CLOCK,
   /** The later wall-clock time of the coordinator wins (Cassandra): skew loses writes. */
-  LAST_WRITE_WINS("last-write-wins"),
+  LAST_WRITE_WINS,
   /**
    * The later hybrid logical time of the coordinator wins, which first asks replicas for theirs. No
    * clock loses a write where write quorums overlap.
    */
-  HLC("hlc"),
+  HLC,
   /** Values that merge by themselves: counters and add-wins sets (Shapiro et al. 2011). */
-  CRDT("crdt"),
+  CRDT,
   /** The later wall-clock time of one node, the timestamp authority, wins. */
-  DB_TIMESTAMP("db-timestamp");
-
-  private final String label;
-
-  Versioning(String label) {
-    this.label = label;
-  }
-
-  /** The name as scenarios and traces write it. */
-  public String label() {
-    return label;
-  }
+  DB_TIMESTAMP;
 
   /** Whether a write's version is one timestamp, so that one of two versions is dropped. */
   public boolean isByTimestamp() {

@@ -1,5 +1,6 @@
 package dev.skew.world.raft;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
 
 /**
@@ -12,23 +13,12 @@ import dev.skew.world.topology.NodeId;
 public record MembershipChange(Kind kind, NodeId node) implements Payload {
 
   /** What becomes of the node. */
-  public enum Kind {
+  public enum Kind implements Keyword {
     /** A new voter, or a learner promoted. */
-    ADD_VOTER("add-voter"),
+    ADD_VOTER,
     /** A member that is sent the log and has no vote. */
-    ADD_LEARNER("add-learner"),
-    REMOVE("remove");
-
-    private final String label;
-
-    Kind(String label) {
-      this.label = label;
-    }
-
-    /** The name as traces write it. */
-    public String label() {
-      return label;
-    }
+    ADD_LEARNER,
+    REMOVE
   }
 
   @Override

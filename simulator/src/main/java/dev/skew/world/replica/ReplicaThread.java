@@ -1,20 +1,11 @@
 package dev.skew.world.replica;
 
+import dev.skew.kernel.text.Keyword;
+
 /** The two threads of a replica (manual 17.2.3). */
-public enum ReplicaThread {
+public enum ReplicaThread implements Keyword {
   /** The receiver, which fetches the source's log into the relay log. */
-  IO("io"),
+  IO,
   /** The applier, which executes the relay log. */
-  SQL("sql");
-
-  private final String label;
-
-  ReplicaThread(String label) {
-    this.label = label;
-  }
-
-  /** The name as commands and traces write it. */
-  public String label() {
-    return label;
-  }
+  SQL
 }

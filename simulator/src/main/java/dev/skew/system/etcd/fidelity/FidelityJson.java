@@ -2,7 +2,6 @@ package dev.skew.system.etcd.fidelity;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.fidelity.Statistics.Quantiles;
 import dev.skew.system.etcd.fidelity.Statistics.Quantiles;
 import java.io.IOException;
 

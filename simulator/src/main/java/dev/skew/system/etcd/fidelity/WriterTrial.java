@@ -3,19 +3,12 @@ package dev.skew.system.etcd.fidelity;
 import static dev.skew.system.etcd.fidelity.Driver.MILLISECOND;
 import static dev.skew.system.etcd.fidelity.Driver.SECOND;
 
-import dev.skew.rehearse.fidelity.Bench.Caller;
-import dev.skew.rehearse.fidelity.Bench.Connection;
-import dev.skew.rehearse.fidelity.Bench.Status;
-import dev.skew.rehearse.fidelity.Experiment.Failover.Mode;
-import dev.skew.rehearse.fidelity.Experiment.SeriesBuilder;
-import dev.skew.rehearse.fidelity.Experiment.WriterTimeline;
 import dev.skew.system.etcd.fidelity.Bench.Caller;
 import dev.skew.system.etcd.fidelity.Bench.Connection;
 import dev.skew.system.etcd.fidelity.Bench.Status;
 import dev.skew.system.etcd.fidelity.Experiment.Failover.Mode;
 import dev.skew.system.etcd.fidelity.Experiment.SeriesBuilder;
 import dev.skew.system.etcd.fidelity.Experiment.WriterTimeline;
-import dev.skew.world.raft.RaftNotice;
 import java.util.List;
 
 /** The writer of experiment G's time series, and what a scrape each second would have shown. */

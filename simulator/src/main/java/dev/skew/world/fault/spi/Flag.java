@@ -1,5 +1,6 @@
 package dev.skew.world.fault.spi;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.SelectorText;
@@ -110,21 +111,21 @@ public record Flag<T>(
     return new Flag<>(name, "", text -> true, on -> "", false, help);
   }
 
-  public static <E extends Enum<E>> Flag<E> choice(
-      String name, E[] values, Function<E, String> label, @Nullable E fallback, String help) {
-    String all = String.join("|", Arrays.stream(values).map(label).toList());
-    return new Flag<>(name, all, text -> chosen(text, values, label), label, fallback, help);
+  public static <E extends Keyword> Flag<E> choice(
+      String name, E[] values, @Nullable E fallback, String help) {
+    String all = String.join("|", Arrays.stream(values).map(Keyword::label).toList());
+    return new Flag<>(name, all, text -> chosen(text, values), Keyword::label, fallback, help);
   }
 
-  private static <E> E chosen(String text, E[] values, Function<E, String> label) {
+  private static <E extends Keyword> E chosen(String text, E[] values) {
     for (E value : values) {
-      if (label.apply(value).equals(text)) {
+      if (value.label().equals(text)) {
         return value;
       }
     }
     throw new IllegalArgumentException(
         "must be one of "
-            + String.join(", ", Arrays.stream(values).map(label).toList())
+            + String.join(", ", Arrays.stream(values).map(Keyword::label).toList())
             + ", got "
             + text);
   }

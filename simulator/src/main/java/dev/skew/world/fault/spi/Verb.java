@@ -45,7 +45,6 @@ public record Verb<F extends Fault>(
       Flag.choice(
           "require",
           Require.values(),
-          Require::label,
           Require.ANY,
           "require a minority or majority of each selected role");
 
