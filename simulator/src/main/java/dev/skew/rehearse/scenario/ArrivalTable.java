@@ -26,9 +26,8 @@ final class ArrivalTable {
               "open",
               new Arrival.Open(1, 10),
               "Open-loop load: operations arrive at random times, without waiting for responses.")
-          .with(RATE)
-          .with(OPEN_SESSIONS)
-          .make(values -> new Arrival.Open(values.get(RATE), values.get(OPEN_SESSIONS)));
+          .with(RATE, OPEN_SESSIONS)
+          .makeRecord();
 
   private static final Field<Arrival.Closed, Integer> CLOSED_SESSIONS =
       Field.required(
@@ -53,13 +52,8 @@ final class ArrivalTable {
               "closed",
               new Arrival.Closed(1, Duration.ZERO, Duration.ZERO),
               "Closed-loop load: each session runs one operation at a time.")
-          .with(CLOSED_SESSIONS)
-          .with(THINK)
-          .with(PACE)
-          .make(
-              values ->
-                  new Arrival.Closed(
-                      values.get(CLOSED_SESSIONS), values.get(THINK), values.get(PACE)));
+          .with(CLOSED_SESSIONS, THINK, PACE)
+          .makeRecord();
 
   private ArrivalTable() {}
 }

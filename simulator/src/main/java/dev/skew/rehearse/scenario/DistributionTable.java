@@ -50,20 +50,11 @@ public final class DistributionTable {
               new Parts(
                   Optional.empty(), Optional.empty(), Distribution.Shape.UNIFORM, Optional.empty()),
               "A random duration, in tc-netem terms. Set either mean or samples.")
-          .with(MEAN)
-          .with(JITTER)
-          .with(SHAPE)
-          .with(SAMPLES)
+          .with(MEAN, JITTER, SHAPE, SAMPLES)
           .oneOf(MEAN, SAMPLES)
           .together(JITTER, MEAN)
           .check(DistributionTable::check, SHAPE, MEAN)
-          .make(
-              values ->
-                  new Parts(
-                      values.get(MEAN),
-                      values.get(JITTER),
-                      values.get(SHAPE),
-                      values.get(SAMPLES)));
+          .makeRecord();
 
   public static final Shape<Distribution> DISTRIBUTION =
       new EitherShape<>(

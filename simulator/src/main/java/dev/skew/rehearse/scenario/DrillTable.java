@@ -23,19 +23,15 @@ final class DrillTable {
               new Clue("", "", ""),
               "Hints for one fault. The third hint, the affected nodes, is generated from the"
                   + " run.")
-          .with(FAULT)
-          .with(WHERE)
-          .with(WHAT)
-          .make(values -> new Clue(values.get(FAULT), values.get(WHERE), values.get(WHAT)));
+          .with(FAULT, WHERE, WHAT)
+          .makeRecord();
 
   private static final Field<DrillPart, List<Clue>> HINTS =
       Field.of(
           "hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.");
 
   static final ObjectShape<DrillPart> DRILL =
-      ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.")
-          .with(HINTS)
-          .make(values -> new DrillPart(values.get(HINTS)));
+      ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.").with(HINTS).makeRecord();
 
   private DrillTable() {}
 }

@@ -155,22 +155,23 @@ final class ExpectationTable {
               TEMPLATE,
               "A condition on a run. Set exactly one of measure, event, alert, metric and"
                   + " invariant.")
-          .with(MEASURE)
-          .with(EVENT)
-          .with(ALERT)
-          .with(METRIC)
-          .with(INVARIANT)
-          .with(COMPARATOR)
-          .with(VALUE)
-          .with(VERDICT)
-          .with(WHERE)
-          .with(START)
-          .with(END)
-          .with(EDGE)
-          .with(CONTINUOUS)
-          .with(IN)
-          .with(WORKLOAD)
-          .with(COMMENT)
+          .with(
+              MEASURE,
+              EVENT,
+              ALERT,
+              METRIC,
+              INVARIANT,
+              COMPARATOR,
+              VALUE,
+              VERDICT,
+              WHERE,
+              START,
+              END,
+              EDGE,
+              CONTINUOUS,
+              IN,
+              WORKLOAD,
+              COMMENT)
           .oneOf(MEASURE, EVENT, ALERT, METRIC, INVARIANT)
           .together(MEASURE, COMPARATOR)
           .together(MEASURE, VALUE)

@@ -31,16 +31,9 @@ final class LinkTable {
           "Mean number of packets lost in a row (Gilbert-Elliott).");
   private static final ObjectShape<Loss> LOSS_MAP =
       ObjectShape.of("loss", Loss.NONE, "Packet loss model.")
-          .with(LOSS_PROBABILITY)
-          .with(LOSS_CORRELATION)
-          .with(LOSS_BURST)
+          .with(LOSS_PROBABILITY, LOSS_CORRELATION, LOSS_BURST)
           .check(LinkTable::checkLoss, LOSS_CORRELATION, LOSS_BURST)
-          .make(
-              values ->
-                  new Loss(
-                      values.get(LOSS_PROBABILITY),
-                      values.get(LOSS_CORRELATION),
-                      values.get(LOSS_BURST)));
+          .makeRecord();
 
   private static final Field<Reorder, Double> REORDER_PROBABILITY =
       Field.required(
@@ -55,9 +48,8 @@ final class LinkTable {
               "reorder",
               Reorder.NONE,
               "Packet reordering. Reordered packets skip the link latency.")
-          .with(REORDER_PROBABILITY)
-          .with(REORDER_GAP)
-          .make(values -> new Reorder(values.get(REORDER_PROBABILITY), values.get(REORDER_GAP)));
+          .with(REORDER_PROBABILITY, REORDER_GAP)
+          .makeRecord();
 
   private static final Field<Bandwidth, Long> RATE =
       Field.required(
@@ -70,9 +62,8 @@ final class LinkTable {
           "Queue size. Excess packets are dropped.");
   private static final ObjectShape<Bandwidth> BANDWIDTH_MAP =
       ObjectShape.of("bandwidth", Bandwidth.UNLIMITED, "Bandwidth limit.")
-          .with(RATE)
-          .with(QUEUE)
-          .make(values -> new Bandwidth(values.get(RATE), values.get(QUEUE)));
+          .with(RATE, QUEUE)
+          .makeRecord();
 
   private static final Field<Link, Distribution> LATENCY =
       Field.of("latency", DistributionTable.DISTRIBUTION, Link::latency, "One-way latency.");
@@ -146,9 +137,7 @@ final class LinkTable {
                       "region-link",
                       new RegionRule(SOMEWHERE, SOMEWHERE, false, Link.DEFAULT),
                       "Links between two regions. Omitted keys inherit from links.default.")
-                  .with(FROM_REGION)
-                  .with(TO_REGION)
-                  .with(REGION_ONE_WAY),
+                  .with(FROM_REGION, TO_REGION, REGION_ONE_WAY),
               RegionRule::link)
           .make(
               values ->
@@ -171,9 +160,7 @@ final class LinkTable {
                       "node-link",
                       new NodeRule("", "", false, Link.DEFAULT),
                       "The link between two nodes. Omitted keys inherit from links.default.")
-                  .with(FROM_NODE)
-                  .with(TO_NODE)
-                  .with(NODE_ONE_WAY),
+                  .with(FROM_NODE, TO_NODE, NODE_ONE_WAY),
               NodeRule::link)
           .make(
               values ->
@@ -221,11 +208,7 @@ final class LinkTable {
               LinkSettings.DEFAULT,
               "Network links. Precedence, highest first: betweenNodes, clients, betweenRegions,"
                   + " default.")
-          .with(STANDARD)
-          .with(CLIENTS)
-          .with(BETWEEN_REGIONS)
-          .with(BETWEEN_NODES)
-          .with(CONGESTION_CONTROL)
+          .with(STANDARD, CLIENTS, BETWEEN_REGIONS, BETWEEN_NODES, CONGESTION_CONTROL)
           .make(
               values ->
                   new LinkSettings(

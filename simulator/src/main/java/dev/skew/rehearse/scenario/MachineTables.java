@@ -28,10 +28,8 @@ final class MachineTables {
           "Disk capacity; 0B for no limit.");
   private static final ObjectShape<Disk> DISK =
       ObjectShape.of("disk", Disk.DEFAULT, "A disk with a write-ahead log.")
-          .with(APPEND)
-          .with(FSYNC)
-          .with(CAPACITY)
-          .make(values -> new Disk(values.get(APPEND), values.get(FSYNC), values.get(CAPACITY)));
+          .with(APPEND, FSYNC, CAPACITY)
+          .makeRecord();
 
   private static final Field<Machine, Distribution> SERVICE =
       Field.of(
@@ -51,17 +49,8 @@ final class MachineTables {
       Field.of("disk", DISK, Machine::disk, "Disk latency and capacity.");
   private static final ObjectShape<Machine> MACHINE =
       ObjectShape.of("machine", Machine.DEFAULT, "Resources of one node.")
-          .with(SERVICE)
-          .with(QUEUE)
-          .with(BOOT)
-          .with(DISK_OF)
-          .make(
-              values ->
-                  new Machine(
-                      values.get(SERVICE),
-                      values.get(QUEUE),
-                      values.get(BOOT),
-                      values.get(DISK_OF)));
+          .with(SERVICE, QUEUE, BOOT, DISK_OF)
+          .makeRecord();
 
   private static final Field<NodeSettings, Machine> STANDARD_MACHINE =
       Field.of("default", MACHINE, NodeSettings::standard, "Defaults for all nodes.");
@@ -70,9 +59,8 @@ final class MachineTables {
           .inheriting(values -> Map.of("", values.get(STANDARD_MACHINE)));
   static final ObjectShape<NodeSettings> NODES =
       ObjectShape.of("nodes", NodeSettings.DEFAULT, "CPU and disk settings.")
-          .with(STANDARD_MACHINE)
-          .with(OWN_MACHINES)
-          .make(values -> new NodeSettings(values.get(STANDARD_MACHINE), values.get(OWN_MACHINES)));
+          .with(STANDARD_MACHINE, OWN_MACHINES)
+          .makeRecord();
 
   private static final Field<Walk, Duration> WALK_INTERVAL =
       Field.required(
@@ -91,13 +79,8 @@ final class MachineTables {
           "Maximum absolute value of the walk.");
   private static final ObjectShape<Walk> WALK =
       ObjectShape.of("walk", Walk.NONE, "Random walk of the drift rate.")
-          .with(WALK_INTERVAL)
-          .with(WALK_STEP)
-          .with(WALK_BOUND)
-          .make(
-              values ->
-                  new Walk(
-                      values.get(WALK_INTERVAL), values.get(WALK_STEP), values.get(WALK_BOUND)));
+          .with(WALK_INTERVAL, WALK_STEP, WALK_BOUND)
+          .makeRecord();
 
   private static final Field<Server, String> SERVER_NAME =
       Field.required("name", Scalars.text(253), Server::name, "Server name, as shown by ntpq.");
@@ -118,13 +101,8 @@ final class MachineTables {
               "ntp-server",
               new Server("", 2, Duration.ZERO),
               "An NTP server. Nodes that list the same name share the server.")
-          .with(SERVER_NAME)
-          .with(STRATUM)
-          .with(SERVER_ERROR)
-          .make(
-              values ->
-                  new Server(
-                      values.get(SERVER_NAME), values.get(STRATUM), values.get(SERVER_ERROR)));
+          .with(SERVER_NAME, STRATUM, SERVER_ERROR)
+          .makeRecord();
 
   private static final Shape<Duration> POLL =
       Scalars.duration(Duration.ofSeconds(8), Duration.ofSeconds(131_072));
@@ -143,20 +121,11 @@ final class MachineTables {
           .inheriting(values -> List.of()); // a server has its own defaults
   private static final ObjectShape<Ntp> NTP =
       ObjectShape.of("ntp", Ntp.DEFAULT, "NTP daemon, modeled on ntpd with Debian defaults.")
-          .with(ENABLED)
-          .with(MIN_POLL)
-          .with(MAX_POLL)
-          .with(SERVERS)
+          .with(ENABLED, MIN_POLL, MAX_POLL, SERVERS)
           .check(values -> refuseOddPoll(values, MIN_POLL), MIN_POLL)
           .check(values -> refuseOddPoll(values, MAX_POLL), MAX_POLL)
           .check(MachineTables::checkPolls, MIN_POLL, MAX_POLL)
-          .make(
-              values ->
-                  new Ntp(
-                      values.get(ENABLED),
-                      values.get(MIN_POLL),
-                      values.get(MAX_POLL),
-                      values.get(SERVERS)));
+          .makeRecord();
 
   private static final Field<Clock, Duration> OFFSET =
       Field.of(
@@ -175,17 +144,8 @@ final class MachineTables {
   private static final Field<Clock, Ntp> NTP_OF = Field.of("ntp", NTP, Clock::ntp, "NTP daemon.");
   private static final ObjectShape<Clock> CLOCK =
       ObjectShape.of("clock", Clock.DEFAULT, "The clock of one node.")
-          .with(OFFSET)
-          .with(DRIFT)
-          .with(WALK_OF)
-          .with(NTP_OF)
-          .make(
-              values ->
-                  new Clock(
-                      values.get(OFFSET),
-                      values.get(DRIFT),
-                      values.get(WALK_OF),
-                      values.get(NTP_OF)));
+          .with(OFFSET, DRIFT, WALK_OF, NTP_OF)
+          .makeRecord();
 
   private static final Field<ClockSettings, Clock> STANDARD_CLOCK =
       Field.of("default", CLOCK, ClockSettings::standard, "Defaults for all nodes.");
@@ -194,9 +154,8 @@ final class MachineTables {
           .inheriting(values -> Map.of("", values.get(STANDARD_CLOCK)));
   static final ObjectShape<ClockSettings> CLOCKS =
       ObjectShape.of("clocks", ClockSettings.DEFAULT, "Clock offset, drift and NTP settings.")
-          .with(STANDARD_CLOCK)
-          .with(OWN_CLOCKS)
-          .make(values -> new ClockSettings(values.get(STANDARD_CLOCK), values.get(OWN_CLOCKS)));
+          .with(STANDARD_CLOCK, OWN_CLOCKS)
+          .makeRecord();
 
   private MachineTables() {}
 

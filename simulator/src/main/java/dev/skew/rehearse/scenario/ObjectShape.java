@@ -1,14 +1,18 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.Checks;
 import dev.skew.kernel.text.Nearest;
 import dev.skew.kernel.text.Nodes;
 import dev.skew.world.plugin.Plugins;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -265,8 +269,11 @@ public final class ObjectShape<T> implements Shape<T> {
       this.doc = doc;
     }
 
-    public Builder<T> with(Field<T, ?> field) {
-      fields.add(field);
+    @SafeVarargs
+    public final Builder<T> with(Field<T, ?>... more) {
+      for (Field<T, ?> field : more) {
+        fields.add(field);
+      }
       return this;
     }
 
@@ -301,6 +308,27 @@ public final class ObjectShape<T> implements Shape<T> {
 
     public ObjectShape<T> make(Function<Values, T> how) {
       return new ObjectShape<>(this, how);
+    }
+
+    /** For a record whose components are the fields, in the same order. */
+    @SuppressWarnings("unchecked") // the constructor is that of the template
+    public ObjectShape<T> makeRecord() {
+      Class<T> type = (Class<T>) template.getClass();
+      Class<?>[] components =
+          Stream.of(type.getRecordComponents())
+              .map(RecordComponent::getType)
+              .toArray(Class<?>[]::new);
+      Checks.check(components.length == fields.size(), "%s needs one field per component", type);
+      return make(
+          values -> {
+            try {
+              Constructor<T> constructor = type.getDeclaredConstructor(components);
+              constructor.setAccessible(true);
+              return constructor.newInstance(fields.stream().map(values::get).toArray());
+            } catch (ReflectiveOperationException e) {
+              throw new IllegalStateException("cannot create " + type.getName(), e);
+            }
+          });
     }
   }
 }

@@ -126,9 +126,7 @@ final class ProfileTable {
                 "monitoring-profile",
                 MonitoringProfile.DEFAULT,
                 "Job names, target labels and scrape settings.")
-            .with(EXTENDS)
-            .with(MODE)
-            .with(EVALUATION);
+            .with(EXTENDS, MODE, EVALUATION);
     SHARED.forEach(field -> shape.with(field.in(MonitoringProfile::global)));
     return shape
         .with(JOBS)

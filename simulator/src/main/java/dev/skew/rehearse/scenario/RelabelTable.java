@@ -60,24 +60,9 @@ final class RelabelTable {
       Shapes.list(
           ObjectShape.of(
                   "relabel-config", RelabelConfig.DEFAULT, "A relabeling step, as in Prometheus.")
-              .with(ACTION)
-              .with(SOURCE)
-              .with(SEPARATOR)
-              .with(REGEX)
-              .with(MODULUS)
-              .with(TARGET)
-              .with(REPLACEMENT)
+              .with(ACTION, SOURCE, SEPARATOR, REGEX, MODULUS, TARGET, REPLACEMENT)
               .check(RelabelTable::check, ACTION, TARGET, MODULUS)
-              .make(
-                  values ->
-                      new RelabelConfig(
-                          values.get(ACTION),
-                          values.get(SOURCE),
-                          values.get(SEPARATOR),
-                          values.get(REGEX),
-                          values.get(MODULUS),
-                          values.get(TARGET),
-                          values.get(REPLACEMENT))),
+              .makeRecord(),
           0,
           200);
 

@@ -37,10 +37,7 @@ final class RemedyTable {
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("remedy", TEMPLATE, "An auto-remediation: a command triggered by an alert.")
-          .with(ALERT)
-          .with(FAULT)
-          .with(AFTER)
-          .with(COMMENT)
+          .with(ALERT, FAULT, AFTER, COMMENT)
           .check(values -> values.place().later(names -> checkAlert(values, names.model())), ALERT)
           .check(values -> CommandField.check(values, FAULT, Given.NOTHING), FAULT)
           .make(

@@ -35,19 +35,8 @@ final class RetentionTable {
               "retention",
               RetentionSettings.DEFAULT,
               "History limits of a run. Higher limits use more memory.")
-          .with(DIGESTS)
-          .with(ACKNOWLEDGED)
-          .with(SAMPLES)
-          .with(TRANSACTIONS)
-          .make(RetentionTable::settings);
+          .with(DIGESTS, ACKNOWLEDGED, SAMPLES, TRANSACTIONS)
+          .makeRecord();
 
   private RetentionTable() {}
-
-  private static RetentionSettings settings(Values values) {
-    return new RetentionSettings(
-        values.get(DIGESTS),
-        values.get(ACKNOWLEDGED),
-        values.get(SAMPLES),
-        values.get(TRANSACTIONS));
-  }
 }

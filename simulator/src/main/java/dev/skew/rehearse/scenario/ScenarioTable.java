@@ -123,25 +123,20 @@ final class ScenarioTable {
 
   static final ObjectShape<Scenario> SCENARIO =
       ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
-          .with(NAME)
-          .with(DESCRIPTION)
-          .with(TEACHES)
-          .with(MODEL)
-          .with(START)
-          .with(DURATION)
-          .with(TOPOLOGY)
+          .with(NAME, DESCRIPTION, TEACHES, MODEL, START, DURATION, TOPOLOGY)
           .withAll(SECTIONS)
-          .with(CLOCKS)
-          .with(LINKS)
-          .with(NODES)
-          .with(RETENTION)
-          .with(WORKLOADS)
-          .with(TIMELINE)
-          .with(REMEDIES)
-          .with(EXPECT)
-          .with(DRILL)
-          .with(MONITORING)
-          .with(BASELINE)
+          .with(
+              CLOCKS,
+              LINKS,
+              NODES,
+              RETENTION,
+              WORKLOADS,
+              TIMELINE,
+              REMEDIES,
+              EXPECT,
+              DRILL,
+              MONITORING,
+              BASELINE)
           .reserve("rules", "pass rule files with --rules")
           .check(ScenarioTable::refuseTwinWorkloads, WORKLOADS)
           .check(ScenarioTable::refuseTwinEntries, TIMELINE)

@@ -104,16 +104,7 @@ final class TimelineTable {
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("timeline-entry", TEMPLATE, "A scheduled fault or operator action.")
-          .with(AT)
-          .with(FAULT)
-          .with(NODES)
-          .with(FOR)
-          .with(EVERY)
-          .with(UNTIL)
-          .with(ID)
-          .with(COMMENT)
-          .with(BENIGN)
-          .with(PER_WEEK)
+          .with(AT, FAULT, NODES, FOR, EVERY, UNTIL, ID, COMMENT, BENIGN, PER_WEEK)
           .check(TimelineTable::checkRate, BENIGN, PER_WEEK)
           .together(UNTIL, EVERY)
           .check(TimelineTable::checkEnd, AT, UNTIL)

@@ -78,24 +78,11 @@ final class TopologyTable {
               "node-group",
               new Group("", Optional.empty(), 1, List.of(), new Version(2, 1, 0), false),
               "Nodes of one role.")
-          .with(ROLE)
-          .with(SERVICE)
-          .with(COUNT)
-          .with(GROUP_REGIONS)
-          .with(VERSION)
-          .with(SPARE)
+          .with(ROLE, SERVICE, COUNT, GROUP_REGIONS, VERSION, SPARE)
           .check(TopologyTable::checkService, ROLE, SERVICE)
           .check(TopologyTable::checkVersion, ROLE, VERSION)
           .check(TopologyTable::checkSpare, ROLE, SPARE)
-          .make(
-              values ->
-                  new Group(
-                      values.get(ROLE),
-                      values.get(SERVICE),
-                      values.get(COUNT),
-                      values.get(GROUP_REGIONS),
-                      values.get(VERSION),
-                      values.get(SPARE)));
+          .makeRecord();
 
   private static final Field<Parts, List<String>> REGIONS =
       Field.of(
@@ -108,12 +95,11 @@ final class TopologyTable {
           "Node groups, up to %d nodes in total.".formatted(MAX_NODES));
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("topology", new Parts(List.of("local"), List.of()), "Regions and nodes.")
-          .with(REGIONS)
-          .with(GROUPS)
+          .with(REGIONS, GROUPS)
           .check(TopologyTable::refuseTwins, REGIONS)
           .check(TopologyTable::refuseTooMany, GROUPS)
           .check(TopologyTable::refuseEmptyServices, GROUPS)
-          .make(values -> new Parts(values.get(REGIONS), values.get(GROUPS)));
+          .makeRecord();
 
   /** As far as it can be read: what is wrong with a part leaves the other parts known. */
   static final Shape<Topology> TOPOLOGY = new TopologyShape();

@@ -37,9 +37,8 @@ final class WorkloadTable {
               "hotspot",
               new Skew.Hotspot(0, 0),
               "A small set of keys that receives most operations.")
-          .with(HOT_KEYS)
-          .with(HOT_OPERATIONS)
-          .make(values -> new Skew.Hotspot(values.get(HOT_KEYS), values.get(HOT_OPERATIONS)));
+          .with(HOT_KEYS, HOT_OPERATIONS)
+          .makeRecord();
 
   /** The fields of {@code keys} as a file has them. */
   private record KeyParts(
@@ -77,20 +76,9 @@ final class WorkloadTable {
               new KeyParts(
                   Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.empty()),
               "Key set and distribution.")
-          .with(PREFIX)
-          .with(KEYSPACE)
-          .with(COUNT)
-          .with(ZIPF)
-          .with(HOTSPOT_OF)
+          .with(PREFIX, KEYSPACE, COUNT, ZIPF, HOTSPOT_OF)
           .check(WorkloadTable::checkKeys, ZIPF, HOTSPOT_OF)
-          .make(
-              values ->
-                  new KeyParts(
-                      values.get(PREFIX),
-                      values.get(KEYSPACE),
-                      values.get(COUNT),
-                      values.get(ZIPF),
-                      values.get(HOTSPOT_OF)));
+          .makeRecord();
 
   private static final Shape<Double> WEIGHT = Scalars.number(0, 1_000_000);
   private static final Mix NOTHING = new Mix(Map.of(), 0, 0, 0, 0);
@@ -149,19 +137,8 @@ final class WorkloadTable {
           "Percentage of operations marked critical.");
   private static final ObjectShape<Requests> REQUESTS =
       ObjectShape.of("requests", Requests.DEFAULT, "Client request settings.")
-          .with(TIMEOUT)
-          .with(RETRIES)
-          .with(BACKOFF)
-          .with(VALUE_SIZE)
-          .with(CRITICAL)
-          .make(
-              values ->
-                  new Requests(
-                      values.get(TIMEOUT),
-                      values.get(RETRIES),
-                      values.get(BACKOFF),
-                      values.get(VALUE_SIZE),
-                      values.get(CRITICAL)));
+          .with(TIMEOUT, RETRIES, BACKOFF, VALUE_SIZE, CRITICAL)
+          .makeRecord();
 
   /** The fields of a workload as a file has them. */
   private record Parts(
@@ -259,19 +236,20 @@ final class WorkloadTable {
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of(
               "workload", TEMPLATE, "A stream of client operations. Set either open or closed.")
-          .with(NAME)
-          .with(TARGET)
-          .with(REGION)
-          .with(OPEN_OF)
-          .with(CLOSED_OF)
-          .with(KEYS_OF)
-          .with(MIX_OF)
-          .with(CARRY_CONTEXT)
-          .with(WAIT_FOR_POSITION)
-          .with(ROUTE)
-          .with(REQUESTS_OF)
-          .with(START)
-          .with(STOP)
+          .with(
+              NAME,
+              TARGET,
+              REGION,
+              OPEN_OF,
+              CLOSED_OF,
+              KEYS_OF,
+              MIX_OF,
+              CARRY_CONTEXT,
+              WAIT_FOR_POSITION,
+              ROUTE,
+              REQUESTS_OF,
+              START,
+              STOP)
           .oneOf(OPEN_OF, CLOSED_OF)
           .check(WorkloadTable::checkSpan, START, STOP)
           .check(WorkloadTable::checkMixFits, TARGET, MIX_OF)
@@ -300,10 +278,7 @@ final class WorkloadTable {
                 + " type.");
     READS.values().forEach(builder::with);
     return builder
-        .with(WRITE)
-        .with(COMPARE_AND_SET)
-        .with(DELETE)
-        .with(TRANSACTION)
+        .with(WRITE, COMPARE_AND_SET, DELETE, TRANSACTION)
         .check(WorkloadTable::checkMix, mixFields())
         .make(WorkloadTable::mix);
   }

@@ -38,11 +38,8 @@ final class ConsensusTable {
   private static final ObjectShape<Unsafe> UNSAFE =
       ObjectShape.of(
               "unsafe", Unsafe.NONE, "Options that deliberately break Raft's safety guarantees.")
-          .with(LEASE_READS)
-          .with(VOTES)
-          .with(FSYNC)
-          .make(
-              values -> new Unsafe(values.get(LEASE_READS), values.get(VOTES), values.get(FSYNC)));
+          .with(LEASE_READS, VOTES, FSYNC)
+          .makeRecord();
   private static final Field<ConsensusSettings, Release> RELEASE =
       Field.of(
           "release",
@@ -105,35 +102,23 @@ final class ConsensusTable {
   static final ObjectShape<ConsensusSettings> CONSENSUS =
       ObjectShape.of(
               "consensus", ConsensusSettings.DEFAULT, "Raft settings. The defaults match etcd 3.4.")
-          .with(RELEASE)
-          .with(TICK)
-          .with(HEARTBEAT)
-          .with(ELECTION)
-          .with(PRE_VOTE)
-          .with(CHECK_QUORUM)
-          .with(REQUEST_TIMEOUT)
-          .with(SNAPSHOT_COUNT)
-          .with(CATCH_UP)
-          .with(VOTE_EVIDENCE)
-          .with(UNSAFE_OF)
+          .with(
+              RELEASE,
+              TICK,
+              HEARTBEAT,
+              ELECTION,
+              PRE_VOTE,
+              CHECK_QUORUM,
+              REQUEST_TIMEOUT,
+              SNAPSHOT_COUNT,
+              CATCH_UP,
+              VOTE_EVIDENCE,
+              UNSAFE_OF)
           .check(values -> refuseBrokenTicks(values, HEARTBEAT), TICK, HEARTBEAT)
           .check(values -> refuseBrokenTicks(values, ELECTION), TICK, ELECTION)
           .check(ConsensusTable::checkTimers, HEARTBEAT, ELECTION)
           .check(ConsensusTable::checkLease, UNSAFE_OF, CHECK_QUORUM)
-          .make(
-              values ->
-                  new ConsensusSettings(
-                      values.get(RELEASE),
-                      values.get(TICK),
-                      values.get(HEARTBEAT),
-                      values.get(ELECTION),
-                      values.get(PRE_VOTE),
-                      values.get(CHECK_QUORUM),
-                      values.get(REQUEST_TIMEOUT),
-                      values.get(SNAPSHOT_COUNT),
-                      values.get(CATCH_UP),
-                      values.get(VOTE_EVIDENCE),
-                      values.get(UNSAFE_OF)));
+          .makeRecord();
 
   private ConsensusTable() {}
 

@@ -77,17 +77,18 @@ public final class ReplicationTable {
               "replication",
               ReplicationSettings.DEFAULT,
               "MySQL replication. The first server starts as the primary.")
-          .with(APPLY_TIME)
-          .with(THROTTLE)
-          .with(RETENTION)
-          .with(FILE_SIZE)
-          .with(AUTO_POSITION)
-          .with(HEARTBEAT)
-          .with(NET_TIMEOUT)
-          .with(CONNECT_RETRY)
-          .with(TAKEOVER_TIMEOUT)
+          .with(
+              APPLY_TIME,
+              THROTTLE,
+              RETENTION,
+              FILE_SIZE,
+              AUTO_POSITION,
+              HEARTBEAT,
+              NET_TIMEOUT,
+              CONNECT_RETRY,
+              TAKEOVER_TIMEOUT)
           .check(ReplicationTable::checkHeartbeat, HEARTBEAT, NET_TIMEOUT)
-          .make(ReplicationTable::settings);
+          .makeRecord();
 
   private ReplicationTable() {}
 
@@ -99,18 +100,5 @@ public final class ReplicationTable {
               + NET_TIMEOUT.shape().write(values.get(NET_TIMEOUT))
               + "; MySQL defaults to half of it");
     }
-  }
-
-  private static ReplicationSettings settings(Values values) {
-    return new ReplicationSettings(
-        values.get(APPLY_TIME),
-        values.get(THROTTLE),
-        values.get(RETENTION),
-        values.get(FILE_SIZE),
-        values.get(AUTO_POSITION),
-        values.get(HEARTBEAT),
-        values.get(NET_TIMEOUT),
-        values.get(CONNECT_RETRY),
-        values.get(TAKEOVER_TIMEOUT));
   }
 }

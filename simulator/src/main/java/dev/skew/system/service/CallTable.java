@@ -43,15 +43,9 @@ final class CallTable {
           "Randomize each backoff between zero and its maximum (full jitter).");
   private static final ObjectShape<Retry> RETRY =
       ObjectShape.of("retry", Retry.DEFAULT, "Retry policy with exponential backoff.")
-          .with(ATTEMPTS)
-          .with(BASE)
-          .with(CAP)
-          .with(JITTER)
+          .with(ATTEMPTS, BASE, CAP, JITTER)
           .check(CallTable::checkCap, BASE, CAP)
-          .make(
-              values ->
-                  new Retry(
-                      values.get(ATTEMPTS), values.get(BASE), values.get(CAP), values.get(JITTER)));
+          .makeRecord();
 
   private static final Field<Budget, Boolean> BUDGET_ENABLED =
       Field.of("enabled", Scalars.BOOLEAN, Budget::enabled, "Enable the retry budget.");
@@ -73,17 +67,8 @@ final class CallTable {
   private static final ObjectShape<Budget> BUDGET =
       ObjectShape.of(
               "retry-budget", Budget.DEFAULT, "Retry budget, modeled on Finagle's RetryBudget.")
-          .with(BUDGET_ENABLED)
-          .with(BUDGET_SHARE)
-          .with(BUDGET_MINIMUM)
-          .with(BUDGET_TTL)
-          .make(
-              values ->
-                  new Budget(
-                      values.get(BUDGET_ENABLED),
-                      values.get(BUDGET_SHARE),
-                      values.get(BUDGET_MINIMUM),
-                      values.get(BUDGET_TTL)));
+          .with(BUDGET_ENABLED, BUDGET_SHARE, BUDGET_MINIMUM, BUDGET_TTL)
+          .makeRecord();
 
   private static final Field<Breaker, Boolean> BREAKER_ENABLED =
       Field.of("enabled", Scalars.BOOLEAN, Breaker::enabled, "Enable the circuit breaker.");
@@ -112,22 +97,9 @@ final class CallTable {
               "circuit-breaker",
               Breaker.DEFAULT,
               "Count-based circuit breaker, modeled on resilience4j.")
-          .with(BREAKER_ENABLED)
-          .with(WINDOW)
-          .with(MINIMUM_CALLS)
-          .with(FAILURES)
-          .with(OPEN)
-          .with(TRIALS)
+          .with(BREAKER_ENABLED, WINDOW, MINIMUM_CALLS, FAILURES, OPEN, TRIALS)
           .check(CallTable::checkFailures, FAILURES)
-          .make(
-              values ->
-                  new Breaker(
-                      values.get(BREAKER_ENABLED),
-                      values.get(WINDOW),
-                      values.get(MINIMUM_CALLS),
-                      values.get(FAILURES),
-                      values.get(OPEN),
-                      values.get(TRIALS)));
+          .makeRecord();
 
   private static final Field<Cache, CacheMode> MODE =
       Field.of(
@@ -148,17 +120,8 @@ final class CallTable {
           "Invalidate the entry when a read fails.");
   private static final ObjectShape<Cache> CACHE =
       ObjectShape.of("cache", Cache.DEFAULT, "Read cache in each instance of the caller.")
-          .with(MODE)
-          .with(TTL)
-          .with(CAPACITY)
-          .with(DELETE_ON_ERROR)
-          .make(
-              values ->
-                  new Cache(
-                      values.get(MODE),
-                      values.get(TTL),
-                      values.get(CAPACITY),
-                      values.get(DELETE_ON_ERROR)));
+          .with(MODE, TTL, CAPACITY, DELETE_ON_ERROR)
+          .makeRecord();
 
   static final Field<Call, String> FROM =
       Field.required("from", Scalars.name("a service name"), Call::from, "Calling service.");
@@ -201,22 +164,14 @@ final class CallTable {
   static final ObjectShape<Call> EDGE =
       guards(
               ObjectShape.of("edge", Call.DEFAULT, "A dependency between two services.")
-                  .with(FROM)
-                  .with(TO))
+                  .with(FROM, TO))
           .make(values -> call(values, values.get(FROM), values.get(TO)));
 
   private CallTable() {}
 
   private static ObjectShape.Builder<Call> guards(ObjectShape.Builder<Call> builder) {
-    return builder
-        .with(SHARE)
-        .with(OPTIONAL)
-        .with(TIMEOUT)
-        .with(CONCURRENCY)
-        .with(RETRY_OF)
-        .with(BUDGET_OF)
-        .with(BREAKER_OF)
-        .with(CACHE_OF);
+    return builder.with(
+        SHARE, OPTIONAL, TIMEOUT, CONCURRENCY, RETRY_OF, BUDGET_OF, BREAKER_OF, CACHE_OF);
   }
 
   private static Call call(Values values, String from, String to) {

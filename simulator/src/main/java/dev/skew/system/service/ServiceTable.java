@@ -58,15 +58,9 @@ public final class ServiceTable {
               "shedding",
               Shedding.DEFAULT,
               "Load shedding: rejecting requests before the queue is full.")
-          .with(BY)
-          .with(LIMIT)
-          .with(TARGET)
-          .with(INTERVAL)
+          .with(BY, LIMIT, TARGET, INTERVAL)
           .check(ServiceTable::checkInterval, TARGET, INTERVAL)
-          .make(
-              values ->
-                  new Shedding(
-                      values.get(BY), values.get(LIMIT), values.get(TARGET), values.get(INTERVAL)));
+          .makeRecord();
 
   private static final Field<Service, String> NAME =
       Field.required(
@@ -166,12 +160,7 @@ public final class ServiceTable {
           "Propagate cancellation when a caller abandons a call.");
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("services", TEMPLATE, "Service call graph.")
-          .with(STANDARD_OF)
-          .with(STANDARD_EDGE)
-          .with(SERVICES)
-          .with(EDGES)
-          .with(DEADLINES)
-          .with(CANCELLATION)
+          .with(STANDARD_OF, STANDARD_EDGE, SERVICES, EDGES, DEADLINES, CANCELLATION)
           .check(ServiceTable::checkServices, SERVICES)
           .check(ServiceTable::checkEdges, SERVICES, EDGES)
           .make(ServiceTable::parts);
@@ -184,14 +173,8 @@ public final class ServiceTable {
   private ServiceTable() {}
 
   private static ObjectShape.Builder<Service> settings(ObjectShape.Builder<Service> builder) {
-    return builder
-        .with(CONCURRENCY)
-        .with(QUEUE)
-        .with(WORK)
-        .with(SHED)
-        .with(STATEFUL)
-        .with(IDEMPOTENCY)
-        .with(MEASURES_LATENCY_WITH);
+    return builder.with(
+        CONCURRENCY, QUEUE, WORK, SHED, STATEFUL, IDEMPOTENCY, MEASURES_LATENCY_WITH);
   }
 
   private static Service service(Values values, String name) {

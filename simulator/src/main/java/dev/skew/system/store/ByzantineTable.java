@@ -34,10 +34,9 @@ final class ByzantineTable {
       Field.of(
           "byzantine",
           ObjectShape.of("byzantine", Byzantine.DEFAULT, "Byzantine fault detection and masking.")
-              .with(DETECT)
-              .with(MASKING)
+              .with(DETECT, MASKING)
               .check(ByzantineTable::checkDetection, DETECT, MASKING)
-              .make(values -> new Byzantine(values.get(DETECT), values.get(MASKING))),
+              .makeRecord(),
           StoreSettings::byzantine,
           "Byzantine fault detection and masking.");
 

@@ -46,13 +46,9 @@ final class SoftwareTable {
               "beacons",
               Beacons.OFF,
               "Gossip of software versions and state hashes (default: off).")
-          .with(INTERVAL)
-          .with(FANOUT)
-          .with(ADOPT_WITHIN)
+          .with(INTERVAL, FANOUT, ADOPT_WITHIN)
           .check(SoftwareTable::checkInterval, INTERVAL, FANOUT, ADOPT_WITHIN)
-          .make(
-              values ->
-                  new Beacons(values.get(INTERVAL), values.get(FANOUT), values.get(ADOPT_WITHIN)));
+          .makeRecord();
 
   private static final Field<Release, Version> VERSION =
       Field.required("version", Scalars.version(), Release::version, "Version number.");
@@ -74,9 +70,7 @@ final class SoftwareTable {
               "release",
               Release.plain(new Version(1, 0, 0)),
               "A software version of the quorum store.")
-          .with(VERSION)
-          .with(ROW_HASH)
-          .with(ENCODING)
+          .with(VERSION, ROW_HASH, ENCODING)
           .make(
               values ->
                   new Release(

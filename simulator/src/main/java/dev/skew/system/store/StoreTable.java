@@ -77,15 +77,16 @@ public final class StoreTable {
           "Maximum values in a union. Larger ones require a manual merge.");
   private static final ObjectShape<Keyspace> KEYSPACE =
       ObjectShape.of("keyspace", Keyspace.DEFAULT, "A set of keys that share a policy.")
-          .with(KEYSPACE_NAME)
-          .with(VERSIONING)
-          .with(REPLICAS)
-          .with(WRITE_QUORUM)
-          .with(READ_QUORUM)
-          .with(SLOPPY)
-          .with(COMMIT_WAIT)
-          .with(MERGE)
-          .with(MERGE_LIMIT)
+          .with(
+              KEYSPACE_NAME,
+              VERSIONING,
+              REPLICAS,
+              WRITE_QUORUM,
+              READ_QUORUM,
+              SLOPPY,
+              COMMIT_WAIT,
+              MERGE,
+              MERGE_LIMIT)
           .check(values -> refuseLargeQuorum(values, WRITE_QUORUM), REPLICAS, WRITE_QUORUM)
           .check(values -> refuseLargeQuorum(values, READ_QUORUM), REPLICAS, READ_QUORUM)
           .check(StoreTable::checkCommitWait, COMMIT_WAIT, VERSIONING)
@@ -122,19 +123,8 @@ public final class StoreTable {
           "Time without contact before a peer is marked down.");
   private static final ObjectShape<Repair> REPAIR =
       ObjectShape.of("repair", Repair.DEFAULT, "Replica repair and failure detection.")
-          .with(HINTS)
-          .with(HINT_WINDOW)
-          .with(READ_REPAIR)
-          .with(ANTI_ENTROPY)
-          .with(SUSPECT_AFTER)
-          .make(
-              values ->
-                  new Repair(
-                      values.get(HINTS),
-                      values.get(HINT_WINDOW),
-                      values.get(READ_REPAIR),
-                      values.get(ANTI_ENTROPY),
-                      values.get(SUSPECT_AFTER)));
+          .with(HINTS, HINT_WINDOW, READ_REPAIR, ANTI_ENTROPY, SUSPECT_AFTER)
+          .makeRecord();
 
   private static final Field<CommitLog, Boolean> PERIODIC =
       Field.of(
@@ -146,9 +136,8 @@ public final class StoreTable {
       Field.of("period", TIMER, CommitLog::period, "Sync interval in periodic mode.");
   private static final ObjectShape<CommitLog> COMMIT_LOG =
       ObjectShape.of("commit-log", CommitLog.DEFAULT, "Commit log durability.")
-          .with(PERIODIC)
-          .with(PERIOD)
-          .make(values -> new CommitLog(values.get(PERIODIC), values.get(PERIOD)));
+          .with(PERIODIC, PERIOD)
+          .makeRecord();
 
   private static final Field<Uncertainty, Duration> ERROR =
       Field.of(
@@ -165,9 +154,8 @@ public final class StoreTable {
   private static final ObjectShape<Uncertainty> UNCERTAINTY =
       ObjectShape.of(
               "uncertainty", Uncertainty.DEFAULT, "Clock error bounds assumed by commit-wait.")
-          .with(ERROR)
-          .with(DRIFT)
-          .make(values -> new Uncertainty(values.get(ERROR), values.get(DRIFT)));
+          .with(ERROR, DRIFT)
+          .makeRecord();
 
   static final Field<StoreSettings, List<Keyspace>> KEYSPACES =
       Field.of(
@@ -195,16 +183,17 @@ public final class StoreTable {
 
   public static final ObjectShape<StoreSettings> STORE =
       ObjectShape.of("store", StoreSettings.DEFAULT, "Quorum store settings.")
-          .with(KEYSPACES)
-          .with(VNODES)
-          .with(WRITE_TIMEOUT)
-          .with(READ_TIMEOUT)
-          .with(REPAIR_OF)
-          .with(COMMIT_LOG_OF)
-          .with(UNCERTAINTY_OF)
-          .with(ByzantineTable.BYZANTINE)
-          .with(SoftwareTable.BEACONS)
-          .with(SoftwareTable.VERSIONS)
+          .with(
+              KEYSPACES,
+              VNODES,
+              WRITE_TIMEOUT,
+              READ_TIMEOUT,
+              REPAIR_OF,
+              COMMIT_LOG_OF,
+              UNCERTAINTY_OF,
+              ByzantineTable.BYZANTINE,
+              SoftwareTable.BEACONS,
+              SoftwareTable.VERSIONS)
           .check(StoreTable::checkStore, KEYSPACES)
           .check(ByzantineTable::checkMasking, ByzantineTable.BYZANTINE, KEYSPACES)
           .check(SoftwareTable::refuseTwins, SoftwareTable.VERSIONS)
