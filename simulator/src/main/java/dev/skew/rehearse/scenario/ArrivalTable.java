@@ -15,18 +15,17 @@ final class ArrivalTable {
           Scalars.frequency(1_000_000),
           Arrival.Open::perSecond,
           "Total operation rate across all clients.");
-  private static final Field<Arrival.Open, Integer> OPEN_SESSIONS =
-      Field.of(
-          "sessions",
-          SESSIONS,
-          Arrival.Open::sessions,
-          "Number of sessions. Operations are assigned round-robin.");
   static final ObjectShape<Arrival.Open> OPEN =
       ObjectShape.of(
               "open",
               new Arrival.Open(1, 10),
               "Open-loop load: operations arrive at random times, without waiting for responses.")
-          .with(RATE, OPEN_SESSIONS)
+          .with(RATE)
+          .field(
+              "sessions",
+              SESSIONS,
+              Arrival.Open::sessions,
+              "Number of sessions. Operations are assigned round-robin.")
           .makeRecord();
 
   private static final Field<Arrival.Closed, Integer> CLOSED_SESSIONS =
@@ -35,24 +34,22 @@ final class ArrivalTable {
           SESSIONS,
           Arrival.Closed::sessions,
           "Total number of sessions across all clients.");
-  private static final Field<Arrival.Closed, Duration> THINK =
-      Field.of(
-          "think",
-          Scalars.duration(Duration.ZERO, LONG),
-          Arrival.Closed::think,
-          "Mean think time between a response and the next operation.");
-  private static final Field<Arrival.Closed, Duration> PACE =
-      Field.of(
-          "pace",
-          Scalars.duration(Duration.ZERO, LONG),
-          Arrival.Closed::pace,
-          "Minimum interval between operation starts in a session.");
   static final ObjectShape<Arrival.Closed> CLOSED =
       ObjectShape.of(
               "closed",
               new Arrival.Closed(1, Duration.ZERO, Duration.ZERO),
               "Closed-loop load: each session runs one operation at a time.")
-          .with(CLOSED_SESSIONS, THINK, PACE)
+          .with(CLOSED_SESSIONS)
+          .field(
+              "think",
+              Scalars.duration(Duration.ZERO, LONG),
+              Arrival.Closed::think,
+              "Mean think time between a response and the next operation.")
+          .field(
+              "pace",
+              Scalars.duration(Duration.ZERO, LONG),
+              Arrival.Closed::pace,
+              "Minimum interval between operation starts in a session.")
           .makeRecord();
 
   private ArrivalTable() {}

@@ -6,12 +6,6 @@ import java.util.List;
 /** The fields of what makes a scenario a drill. */
 final class DrillTable {
 
-  private static final Field<Clue, String> FAULT =
-      Field.of(
-          "fault",
-          Scalars.name("a name"),
-          Clue::fault,
-          "ID of the timeline entry (default: all faults without their own hint).");
   private static final Field<Clue, String> WHERE =
       Field.required("where", Scalars.text(300), Clue::where, "First hint: where to look.");
   private static final Field<Clue, String> WHAT =
@@ -23,15 +17,19 @@ final class DrillTable {
               new Clue("", "", ""),
               "Hints for one fault. The third hint, the affected nodes, is generated from the"
                   + " run.")
-          .with(FAULT, WHERE, WHAT)
+          .field(
+              "fault",
+              Scalars.name("a name"),
+              Clue::fault,
+              "ID of the timeline entry (default: all faults without their own hint).")
+          .with(WHERE, WHAT)
           .makeRecord();
 
-  private static final Field<DrillPart, List<Clue>> HINTS =
-      Field.of(
-          "hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.");
-
   static final ObjectShape<DrillPart> DRILL =
-      ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.").with(HINTS).makeRecord();
+      ObjectShape.of("drill", new DrillPart(List.of()), "Drill settings.")
+          .field(
+              "hints", Shapes.list(CLUE, 0, 100), DrillPart::hints, "Custom hints for the trainee.")
+          .makeRecord();
 
   private DrillTable() {}
 }

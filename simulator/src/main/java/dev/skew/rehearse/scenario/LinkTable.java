@@ -41,28 +41,26 @@ final class LinkTable {
           Scalars.SHARE,
           Reorder::probability,
           "Probability that an eligible packet is reordered.");
-  private static final Field<Reorder, Integer> REORDER_GAP =
-      Field.of("gap", Scalars.count(1, 1_000_000), Reorder::gap, "Every Nth packet is eligible.");
   private static final ObjectShape<Reorder> REORDER_MAP =
       ObjectShape.of(
               "reorder",
               Reorder.NONE,
               "Packet reordering. Reordered packets skip the link latency.")
-          .with(REORDER_PROBABILITY, REORDER_GAP)
+          .with(REORDER_PROBABILITY)
+          .field("gap", Scalars.count(1, 1_000_000), Reorder::gap, "Every Nth packet is eligible.")
           .makeRecord();
 
   private static final Field<Bandwidth, Long> RATE =
       Field.required(
           "rate", Scalars.bandwidth(), Bandwidth::bitsPerSecond, "Link capacity per second.");
-  private static final Field<Bandwidth, Long> QUEUE =
-      Field.of(
-          "queue",
-          Scalars.size(1_500, 1L << 30),
-          Bandwidth::queueBytes,
-          "Queue size. Excess packets are dropped.");
   private static final ObjectShape<Bandwidth> BANDWIDTH_MAP =
       ObjectShape.of("bandwidth", Bandwidth.UNLIMITED, "Bandwidth limit.")
-          .with(RATE, QUEUE)
+          .with(RATE)
+          .field(
+              "queue",
+              Scalars.size(1_500, 1L << 30),
+              Bandwidth::queueBytes,
+              "Queue size. Excess packets are dropped.")
           .makeRecord();
 
   private static final Field<Link, Distribution> LATENCY =

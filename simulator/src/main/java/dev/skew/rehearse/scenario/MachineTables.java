@@ -15,41 +15,35 @@ final class MachineTables {
 
   private static final double MAX_DRIFT_PPM = 500_000;
 
-  private static final Field<Disk, Distribution> APPEND =
-      Field.of(
-          "append", DistributionTable.DISTRIBUTION, Disk::append, "Latency of a buffered write.");
-  private static final Field<Disk, Distribution> FSYNC =
-      Field.of("fsync", DistributionTable.DISTRIBUTION, Disk::fsync, "Latency of an fsync.");
-  private static final Field<Disk, Long> CAPACITY =
-      Field.of(
-          "capacity",
-          Scalars.size(0, 1L << 50),
-          Disk::capacityBytes,
-          "Disk capacity; 0B for no limit.");
   private static final ObjectShape<Disk> DISK =
       ObjectShape.of("disk", Disk.DEFAULT, "A disk with a write-ahead log.")
-          .with(APPEND, FSYNC, CAPACITY)
+          .field(
+              "append",
+              DistributionTable.DISTRIBUTION,
+              Disk::append,
+              "Latency of a buffered write.")
+          .field("fsync", DistributionTable.DISTRIBUTION, Disk::fsync, "Latency of an fsync.")
+          .field(
+              "capacity",
+              Scalars.size(0, 1L << 50),
+              Disk::capacityBytes,
+              "Disk capacity; 0B for no limit.")
           .makeRecord();
 
-  private static final Field<Machine, Distribution> SERVICE =
-      Field.of(
-          "service",
-          DistributionTable.DISTRIBUTION,
-          Machine::service,
-          "Processing time per message.");
-  private static final Field<Machine, Integer> QUEUE =
-      Field.of(
-          "queue",
-          Scalars.count(1, 1_000_000),
-          Machine::queueBound,
-          "Message queue length. Excess messages are dropped.");
-  private static final Field<Machine, Distribution> BOOT =
-      Field.of("boot", DistributionTable.DISTRIBUTION, Machine::boot, "Process startup time.");
-  private static final Field<Machine, Disk> DISK_OF =
-      Field.of("disk", DISK, Machine::disk, "Disk latency and capacity.");
   private static final ObjectShape<Machine> MACHINE =
       ObjectShape.of("machine", Machine.DEFAULT, "Resources of one node.")
-          .with(SERVICE, QUEUE, BOOT, DISK_OF)
+          .field(
+              "service",
+              DistributionTable.DISTRIBUTION,
+              Machine::service,
+              "Processing time per message.")
+          .field(
+              "queue",
+              Scalars.count(1, 1_000_000),
+              Machine::queueBound,
+              "Message queue length. Excess messages are dropped.")
+          .field("boot", DistributionTable.DISTRIBUTION, Machine::boot, "Process startup time.")
+          .field("disk", DISK, Machine::disk, "Disk latency and capacity.")
           .makeRecord();
 
   private static final Field<NodeSettings, Machine> STANDARD_MACHINE =
@@ -84,30 +78,26 @@ final class MachineTables {
 
   private static final Field<Server, String> SERVER_NAME =
       Field.required("name", Scalars.text(253), Server::name, "Server name, as shown by ntpq.");
-  private static final Field<Server, Integer> STRATUM =
-      Field.of(
-          "stratum",
-          Scalars.count(1, 15),
-          Server::stratum,
-          "NTP stratum; 1 is attached to a reference clock.");
-  private static final Field<Server, Duration> SERVER_ERROR =
-      Field.of(
-          "error",
-          Scalars.signedDuration(Duration.ofDays(31)),
-          Server::error,
-          "Server offset from true time; positive is ahead.");
   private static final ObjectShape<Server> SERVER =
       ObjectShape.of(
               "ntp-server",
               new Server("", 2, Duration.ZERO),
               "An NTP server. Nodes that list the same name share the server.")
-          .with(SERVER_NAME, STRATUM, SERVER_ERROR)
+          .with(SERVER_NAME)
+          .field(
+              "stratum",
+              Scalars.count(1, 15),
+              Server::stratum,
+              "NTP stratum; 1 is attached to a reference clock.")
+          .field(
+              "error",
+              Scalars.signedDuration(Duration.ofDays(31)),
+              Server::error,
+              "Server offset from true time; positive is ahead.")
           .makeRecord();
 
   private static final Shape<Duration> POLL =
       Scalars.duration(Duration.ofSeconds(8), Duration.ofSeconds(131_072));
-  private static final Field<Ntp, Boolean> ENABLED =
-      Field.of("enabled", Scalars.BOOLEAN, Ntp::enabled, "Run the NTP daemon.");
   private static final Field<Ntp, Duration> MIN_POLL =
       Field.of("minPoll", POLL, Ntp::minPoll, "Minimum poll interval; a power of two in seconds.");
   private static final Field<Ntp, Duration> MAX_POLL =
@@ -121,30 +111,27 @@ final class MachineTables {
           .inheriting(values -> List.of()); // a server has its own defaults
   private static final ObjectShape<Ntp> NTP =
       ObjectShape.of("ntp", Ntp.DEFAULT, "NTP daemon, modeled on ntpd with Debian defaults.")
-          .with(ENABLED, MIN_POLL, MAX_POLL, SERVERS)
+          .field("enabled", Scalars.BOOLEAN, Ntp::enabled, "Run the NTP daemon.")
+          .with(MIN_POLL, MAX_POLL, SERVERS)
           .check(values -> refuseOddPoll(values, MIN_POLL), MIN_POLL)
           .check(values -> refuseOddPoll(values, MAX_POLL), MAX_POLL)
           .check(MachineTables::checkPolls, MIN_POLL, MAX_POLL)
           .makeRecord();
 
-  private static final Field<Clock, Duration> OFFSET =
-      Field.of(
-          "offset",
-          Scalars.signedDuration(Duration.ofDays(365)),
-          Clock::offset,
-          "Initial offset from true time; positive is ahead.");
-  private static final Field<Clock, Double> DRIFT =
-      Field.of(
-          "drift",
-          Scalars.rate(-MAX_DRIFT_PPM, MAX_DRIFT_PPM),
-          Clock::driftPpm,
-          "Drift rate; positive runs fast.");
-  private static final Field<Clock, Walk> WALK_OF =
-      Field.of("walk", WALK, Clock::walk, "Random walk of the drift rate (default: none).");
-  private static final Field<Clock, Ntp> NTP_OF = Field.of("ntp", NTP, Clock::ntp, "NTP daemon.");
   private static final ObjectShape<Clock> CLOCK =
       ObjectShape.of("clock", Clock.DEFAULT, "The clock of one node.")
-          .with(OFFSET, DRIFT, WALK_OF, NTP_OF)
+          .field(
+              "offset",
+              Scalars.signedDuration(Duration.ofDays(365)),
+              Clock::offset,
+              "Initial offset from true time; positive is ahead.")
+          .field(
+              "drift",
+              Scalars.rate(-MAX_DRIFT_PPM, MAX_DRIFT_PPM),
+              Clock::driftPpm,
+              "Drift rate; positive runs fast.")
+          .field("walk", WALK, Clock::walk, "Random walk of the drift rate (default: none).")
+          .field("ntp", NTP, Clock::ntp, "NTP daemon.")
           .makeRecord();
 
   private static final Field<ClockSettings, Clock> STANDARD_CLOCK =

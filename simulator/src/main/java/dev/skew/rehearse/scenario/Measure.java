@@ -1,269 +1,165 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.Keyword;
+
 /** What can be measured of a run, from outside, by those who see everything. */
-public enum Measure implements MeasureType {
+public enum Measure implements MeasureType, Labelled.ByName {
   ACKNOWLEDGED_WRITES_LOST(
-      "acknowledged-writes-lost",
       Unit.COUNT,
       "acknowledged writes neither present nor overwritten at the end of the run (checkers)"),
-  DATA_LOSS(
-      "data-loss", Unit.SHARE, "lost writes as a percentage of acknowledged writes (checkers)"),
-  PHANTOM_WRITES("phantom-writes", Unit.COUNT, "values read that were never written (checkers)"),
-  DUPLICATE_WRITES(
-      "duplicate-writes", Unit.COUNT, "writes that took effect more than once (checkers)"),
-  GHOST_WRITES("ghost-writes", Unit.COUNT, "unacknowledged writes that took effect (operations)"),
+  DATA_LOSS(Unit.SHARE, "lost writes as a percentage of acknowledged writes (checkers)"),
+  PHANTOM_WRITES(Unit.COUNT, "values read that were never written (checkers)"),
+  DUPLICATE_WRITES(Unit.COUNT, "writes that took effect more than once (checkers)"),
+  GHOST_WRITES(Unit.COUNT, "unacknowledged writes that took effect (operations)"),
   CAUSALITY_VIOLATIONS(
-      "causality-violations",
-      Unit.COUNT,
-      "reads that missed the cause of an effect the session had observed (checkers)"),
+      Unit.COUNT, "reads that missed the cause of an effect the session had observed (checkers)"),
   CAUSALITY_REVERSED(
-      "causality-reversed",
       Unit.COUNT,
       "writes versioned before a write their session had already observed (store operations)"),
   CAUSALITY_IMPOSSIBLE(
-      "causality-impossible",
       Unit.COUNT,
       "reversed writes that order a key's use or deletion before its creation, or its"
           + " re-creation before its deletion (store operations)"),
-  CAUSALITY_PARADOX(
-      "causality-paradox", Unit.COUNT, "same value as causality-violations (checkers)"),
+  CAUSALITY_PARADOX(Unit.COUNT, "same value as causality-violations (checkers)"),
   VECTOR_CLOCK_GAPS(
-      "vector-clock-gaps",
       Unit.COUNT,
       "maximum number of one node's writes missing from another's vector clock, sampled every"
           + " second (store)"),
   VECTOR_CLOCK_JUMPS(
-      "vector-clock-jumps",
-      Unit.COUNT,
-      "times a vector clock entry grew by more than 1,000 in one second (store)"),
-  STALE_READS("stale-reads", Unit.COUNT, "read-your-writes violations (checkers)"),
-  BACKWARD_READS("backward-reads", Unit.COUNT, "monotonic-reads violations (checkers)"),
+      Unit.COUNT, "times a vector clock entry grew by more than 1,000 in one second (store)"),
+  STALE_READS(Unit.COUNT, "read-your-writes violations (checkers)"),
+  BACKWARD_READS(Unit.COUNT, "monotonic-reads violations (checkers)"),
   MINORITY_WRITES_SUCCEEDED(
-      "minority-writes-succeeded",
       Unit.COUNT,
       "writes acknowledged by a node that could not reach a majority at any point in the"
           + " operation (consensus operations)"),
-  LEADERS_AT_ONCE(
-      "leaders-at-once", Unit.COUNT, "maximum number of simultaneous leaders (consensus)"),
-  SPLIT_BRAIN_TIME(
-      "split-brain-time", Unit.DURATION, "total time with more than one leader (consensus)"),
-  LEADERS("leaders", Unit.COUNT, "nodes currently acting as leader (consensus)"),
-  LEADER_CHANGES("leader-changes", Unit.COUNT, "elections won, excluding the first (consensus)"),
-  ELECTIONS("elections", Unit.COUNT, "election campaigns started (consensus)"),
-  FORK_LENGTH(
-      "fork-length",
-      Unit.COUNT,
-      "longest log suffix that conflicts with the committed log (consensus)"),
-  LEADERLESS_TIME("leaderless-time", Unit.DURATION, "longest time without a leader (consensus)"),
+  LEADERS_AT_ONCE(Unit.COUNT, "maximum number of simultaneous leaders (consensus)"),
+  SPLIT_BRAIN_TIME(Unit.DURATION, "total time with more than one leader (consensus)"),
+  LEADERS(Unit.COUNT, "nodes currently acting as leader (consensus)"),
+  LEADER_CHANGES(Unit.COUNT, "elections won, excluding the first (consensus)"),
+  ELECTIONS(Unit.COUNT, "election campaigns started (consensus)"),
+  FORK_LENGTH(Unit.COUNT, "longest log suffix that conflicts with the committed log (consensus)"),
+  LEADERLESS_TIME(Unit.DURATION, "longest time without a leader (consensus)"),
   RECOVERY_TIME(
-      "recovery-time",
       Unit.DURATION,
       "longest time from the end of a fault until all members agree on a leader, writes succeed"
           + " everywhere, replicas converge and service requests succeed (cluster)"),
   CONVERGENCE_TIME(
-      "convergence-time",
       Unit.DURATION,
       "longest time from the end of a fault until all replicas of every key match (cluster)"),
-  WRITE_AVAILABILITY("write-availability", Unit.SHARE, "write success rate (operations)"),
+  WRITE_AVAILABILITY(Unit.SHARE, "write success rate (operations)"),
   WRITE_AVAILABILITY_MAJORITY(
-      "write-availability-majority",
       Unit.SHARE,
       "write success rate, excluding etcd nodes that could not reach a majority (operations)"),
-  READ_AVAILABILITY("read-availability", Unit.SHARE, "read success rate (operations)"),
+  READ_AVAILABILITY(Unit.SHARE, "read success rate (operations)"),
   MINORITY_READ_AVAILABILITY(
-      "minority-read-availability",
       Unit.SHARE,
       "serializable read success rate on nodes that could not reach a majority (consensus"
           + " operations)"),
-  OPERATIONS("operations", Unit.COUNT, "operations issued (operations)"),
-  OPERATIONS_FAILED(
-      "operations-failed", Unit.COUNT, "operations that definitely failed (operations)"),
-  OPERATIONS_UNKNOWN(
-      "operations-unknown",
-      Unit.COUNT,
-      "operations whose outcome is unknown to the client (operations)"),
+  OPERATIONS(Unit.COUNT, "operations issued (operations)"),
+  OPERATIONS_FAILED(Unit.COUNT, "operations that definitely failed (operations)"),
+  OPERATIONS_UNKNOWN(Unit.COUNT, "operations whose outcome is unknown to the client (operations)"),
   FAILED_TIME(
-      "failed-time",
       Unit.DURATION,
       "seconds in which a target had operations in flight and none succeeded (operations)"),
   DEGRADED_TIME(
-      "degraded-time",
       Unit.DURATION,
       "seconds, excluding failed ones, in which under 98.56% of a target's operations succeeded"
           + " within 1s (operations)"),
   LONGEST_OUTAGE(
-      "longest-outage",
       Unit.DURATION,
       "longest period of failed or degraded seconds; five consecutive healthy seconds end it"
           + " (operations)"),
-  LONGEST_UNPAGED_OUTAGE(
-      "longest-unpaged-outage",
-      Unit.DURATION,
-      "longest time an outage lasted before a page (operations)"),
-  LONGEST_WRITE_GAP(
-      "longest-write-gap",
-      Unit.DURATION,
-      "longest time without an acknowledged write (operations)"),
-  WRITE_P50("write-p50", Unit.DURATION, "median latency of acknowledged writes (operations)"),
-  WRITE_P99("write-p99", Unit.DURATION, "p99 latency of acknowledged writes (operations)"),
-  READ_P50("read-p50", Unit.DURATION, "median latency of successful reads (operations)"),
-  READ_P99("read-p99", Unit.DURATION, "p99 latency of successful reads (operations)"),
-  RETRANSMISSIONS("retransmissions", Unit.COUNT, "TCP segments retransmitted (cluster)"),
-  CONFLICTS("conflicts", Unit.COUNT, "concurrent or out-of-order writes to the same key (store)"),
-  UNRESOLVED_CONFLICTS(
-      "unresolved-conflicts", Unit.COUNT, "keys with siblings that no policy merges (store)"),
-  CONFLICT_BACKLOG(
-      "conflict-backlog",
-      Unit.COUNT,
-      "keys with siblings awaiting an automatic or manual merge (store)"),
-  CONFLICTS_AUTO(
-      "conflicts-auto",
-      Unit.COUNT,
-      "conflicts merged by a policy or the versioning scheme (store)"),
-  CONFLICTS_MANUAL("conflicts-manual", Unit.COUNT, "conflicts queued for an operator (store)"),
-  WRITES_FROZEN("writes-frozen", Unit.COUNT, "writes rejected by a write freeze (operations)"),
-  CONFLICTS_RESOLVED(
-      "conflicts-resolved", Unit.SHARE, "conflicts resolved without operator action (store)"),
-  DIVERGENT_KEYS("divergent-keys", Unit.COUNT, "keys whose replicas differ (store)"),
-  COMMIT_WAIT_P99("commit-wait-p99", Unit.DURATION, "p99 commit-wait time (store)"),
-  COMMIT_WAIT_GROWTH(
-      "commit-wait-growth",
-      Unit.FACTOR,
-      "p99 commit-wait in the window divided by p99 before it (store)"),
-  CLOCK_SKEW("clock-skew", Unit.DURATION, "largest difference between two node clocks (cluster)"),
-  CLOCK_UNCERTAINTY(
-      "clock-uncertainty",
-      Unit.DURATION,
-      "largest half-width of a clock's uncertainty interval (store)"),
+  LONGEST_UNPAGED_OUTAGE(Unit.DURATION, "longest time an outage lasted before a page (operations)"),
+  LONGEST_WRITE_GAP(Unit.DURATION, "longest time without an acknowledged write (operations)"),
+  WRITE_P50(Unit.DURATION, "median latency of acknowledged writes (operations)"),
+  WRITE_P99(Unit.DURATION, "p99 latency of acknowledged writes (operations)"),
+  READ_P50(Unit.DURATION, "median latency of successful reads (operations)"),
+  READ_P99(Unit.DURATION, "p99 latency of successful reads (operations)"),
+  RETRANSMISSIONS(Unit.COUNT, "TCP segments retransmitted (cluster)"),
+  CONFLICTS(Unit.COUNT, "concurrent or out-of-order writes to the same key (store)"),
+  UNRESOLVED_CONFLICTS(Unit.COUNT, "keys with siblings that no policy merges (store)"),
+  CONFLICT_BACKLOG(Unit.COUNT, "keys with siblings awaiting an automatic or manual merge (store)"),
+  CONFLICTS_AUTO(Unit.COUNT, "conflicts merged by a policy or the versioning scheme (store)"),
+  CONFLICTS_MANUAL(Unit.COUNT, "conflicts queued for an operator (store)"),
+  WRITES_FROZEN(Unit.COUNT, "writes rejected by a write freeze (operations)"),
+  CONFLICTS_RESOLVED(Unit.SHARE, "conflicts resolved without operator action (store)"),
+  DIVERGENT_KEYS(Unit.COUNT, "keys whose replicas differ (store)"),
+  COMMIT_WAIT_P99(Unit.DURATION, "p99 commit-wait time (store)"),
+  COMMIT_WAIT_GROWTH(Unit.FACTOR, "p99 commit-wait in the window divided by p99 before it (store)"),
+  CLOCK_SKEW(Unit.DURATION, "largest difference between two node clocks (cluster)"),
+  CLOCK_UNCERTAINTY(Unit.DURATION, "largest half-width of a clock's uncertainty interval (store)"),
   UNCERTAINTY_BROKEN(
-      "uncertainty-broken",
-      Unit.COUNT,
-      "times true time fell outside a clock's uncertainty interval (store)"),
-  LOGICAL_CLOCK_REGRESSIONS(
-      "logical-clock-regressions", Unit.COUNT, "times a logical clock moved backward (store)"),
-  VERSIONS("versions", Unit.COUNT, "distinct software versions running (store)"),
+      Unit.COUNT, "times true time fell outside a clock's uncertainty interval (store)"),
+  LOGICAL_CLOCK_REGRESSIONS(Unit.COUNT, "times a logical clock moved backward (store)"),
+  VERSIONS(Unit.COUNT, "distinct software versions running (store)"),
   VERSION_MISMATCH_TIME(
-      "version-mismatch-time",
-      Unit.DURATION,
-      "total time with more than one software version running (store)"),
+      Unit.DURATION, "total time with more than one software version running (store)"),
   BYZANTINE_ACCUSATIONS(
-      "byzantine-accusations",
-      Unit.COUNT,
-      "times a node had evidence that a peer was Byzantine (store, consensus)"),
-  FALSE_ACCUSATIONS(
-      "false-accusations", Unit.COUNT, "accusations against honest nodes (store, consensus)"),
+      Unit.COUNT, "times a node had evidence that a peer was Byzantine (store, consensus)"),
+  FALSE_ACCUSATIONS(Unit.COUNT, "accusations against honest nodes (store, consensus)"),
   QUARANTINE_TIME(
-      "quarantine-time",
       Unit.DURATION,
       "longest time from a Byzantine node's first detected contradiction to its quarantine or"
           + " removal (store, consensus)"),
-  QUARANTINED_NODES(
-      "quarantined-nodes",
-      Unit.COUNT,
-      "nodes quarantined, or removed as Byzantine (store, consensus)"),
+  QUARANTINED_NODES(Unit.COUNT, "nodes quarantined, or removed as Byzantine (store, consensus)"),
   VERSION_CONVERGENCE_TIME(
-      "version-convergence-time",
       Unit.DURATION,
       "time from the start of the last deploy until all nodes are up on one version (store)"),
   HASH_MISMATCHES(
-      "hash-mismatches",
-      Unit.COUNT,
-      "beacons whose hash of shared rows differed from the receiver's (store)"),
+      Unit.COUNT, "beacons whose hash of shared rows differed from the receiver's (store)"),
   REPAIR_ROWS_NEEDLESS(
-      "repair-rows-needless",
-      Unit.COUNT,
-      "rows that anti-entropy sent to replicas that already had them (store)"),
-  DECODE_FAILURES(
-      "decode-failures",
-      Unit.COUNT,
-      "messages dropped because of an unsupported row encoding (store)"),
-  NODES_UP("nodes-up", Unit.COUNT, "nodes with a running process (cluster)"),
-  REQUEST_SUCCESS("request-success", Unit.SHARE, "user request success rate (service operations)"),
-  CRITICAL_SUCCESS(
-      "critical-success",
-      Unit.SHARE,
-      "success rate of critical user requests (service operations)"),
-  REQUEST_P50(
-      "request-p50", Unit.DURATION, "median latency of successful requests (service operations)"),
-  REQUEST_P99(
-      "request-p99", Unit.DURATION, "p99 latency of successful requests (service operations)"),
-  GOODPUT("goodput", Unit.RATE, "successful user requests per second (service operations)"),
+      Unit.COUNT, "rows that anti-entropy sent to replicas that already had them (store)"),
+  DECODE_FAILURES(Unit.COUNT, "messages dropped because of an unsupported row encoding (store)"),
+  NODES_UP(Unit.COUNT, "nodes with a running process (cluster)"),
+  REQUEST_SUCCESS(Unit.SHARE, "user request success rate (service operations)"),
+  CRITICAL_SUCCESS(Unit.SHARE, "success rate of critical user requests (service operations)"),
+  REQUEST_P50(Unit.DURATION, "median latency of successful requests (service operations)"),
+  REQUEST_P99(Unit.DURATION, "p99 latency of successful requests (service operations)"),
+  GOODPUT(Unit.RATE, "successful user requests per second (service operations)"),
   RETRY_AMPLIFICATION(
-      "retry-amplification",
       Unit.FACTOR,
       "attempts per user request sent to stateful services, or to leaf services if none is"
           + " stateful (operations)"),
-  ATTEMPT_SUCCESS(
-      "attempt-success",
-      Unit.SHARE,
-      "success rate of completed attempts between services (services)"),
+  ATTEMPT_SUCCESS(Unit.SHARE, "success rate of completed attempts between services (services)"),
   WASTED_WORK(
-      "wasted-work",
       Unit.SHARE,
       "work spent on requests that failed, were abandoned or were already answered (operations)"),
-  BREAKER_OPEN_TIME(
-      "breaker-open-time",
-      Unit.DURATION,
-      "total time with at least one circuit breaker open (services)"),
-  QUEUE_LENGTH("queue-length", Unit.COUNT, "requests queued at the busiest instance (services)"),
-  DUPLICATE_EFFECTS(
-      "duplicate-effects", Unit.COUNT, "times a request's write was applied again (services)"),
+  BREAKER_OPEN_TIME(Unit.DURATION, "total time with at least one circuit breaker open (services)"),
+  QUEUE_LENGTH(Unit.COUNT, "requests queued at the busiest instance (services)"),
+  DUPLICATE_EFFECTS(Unit.COUNT, "times a request's write was applied again (services)"),
   STORM_TIME(
-      "storm-time",
       Unit.DURATION,
       "longest time from the end of a fault, ignoring mitigations, until request success over"
           + " 5s reaches 95% (services)"),
   REPLICA_LAG_MAX(
-      "replica-lag-max",
       Unit.DURATION,
       "maximum true replication lag: the age of the oldest primary commit missing from a"
           + " replica (replicas)"),
-  REPLICA_LAG_P99(
-      "replica-lag-p99",
-      Unit.DURATION,
-      "p99 true replication lag, sampled every second (replicas)"),
-  REPORTED_LAG_MAX(
-      "reported-lag-max", Unit.DURATION, "maximum reported Seconds_Behind_Source (replicas)"),
-  HIDDEN_LAG_MAX(
-      "hidden-lag-max",
-      Unit.DURATION,
-      "maximum excess of true lag over Seconds_Behind_Source (replicas)"),
+  REPLICA_LAG_P99(Unit.DURATION, "p99 true replication lag, sampled every second (replicas)"),
+  REPORTED_LAG_MAX(Unit.DURATION, "maximum reported Seconds_Behind_Source (replicas)"),
+  HIDDEN_LAG_MAX(Unit.DURATION, "maximum excess of true lag over Seconds_Behind_Source (replicas)"),
   STALE_READ_SHARE(
-      "stale-read-share",
       Unit.SHARE,
       "read-your-writes violations as a percentage of successful replica reads (operations)"),
   TRANSACTIONS_LOST(
-      "transactions-lost",
       Unit.COUNT,
       "transactions committed on any primary but missing from the current one (replicas)"),
   ERRANT_TRANSACTIONS(
-      "errant-transactions",
-      Unit.COUNT,
-      "transactions on running servers that the primary lacks (replicas)"),
+      Unit.COUNT, "transactions on running servers that the primary lacks (replicas)"),
   DIVERGED_REPLICAS(
-      "diverged-replicas",
       Unit.COUNT,
       "running servers with errant transactions, or with rows that differ from the primary's"
           + " after the same transactions (replicas)"),
-  REPLICAS_BROKEN(
-      "replicas-broken",
-      Unit.COUNT,
-      "replicas with a replication thread stopped by an error (replicas)"),
-  PRIMARIES("primaries", Unit.COUNT, "running servers that accept writes (replicas)");
+  REPLICAS_BROKEN(Unit.COUNT, "replicas with a replication thread stopped by an error (replicas)"),
+  PRIMARIES(Unit.COUNT, "running servers that accept writes (replicas)");
 
-  private final String label;
   private final Unit unit;
   private final String meaning;
 
-  Measure(String label, Unit unit, String meaning) {
-    this.label = label;
+  Measure(Unit unit, String meaning) {
     this.unit = unit;
     this.meaning = meaning;
-  }
-
-  @Override
-  public String label() {
-    return label;
   }
 
   @Override
@@ -277,28 +173,22 @@ public enum Measure implements MeasureType {
   }
 
   /** What a measure's value is written in. */
-  public enum Unit {
+  public enum Unit implements Keyword {
     /** A whole number. */
-    COUNT("count", "3"),
+    COUNT("3"),
     /** Seconds within, {@code 250ms} in a file. */
-    DURATION("duration", "250ms"),
+    DURATION("250ms"),
     /** A ratio within, {@code 40%} in a file. */
-    SHARE("share", "99.9%"),
+    SHARE("99.9%"),
     /** How often a second, {@code 200/s} in a file. */
-    RATE("rate", "200/s"),
+    RATE("200/s"),
     /** A plain number. */
-    FACTOR("factor", "1.5");
+    FACTOR("1.5");
 
-    private final String label;
     private final String example;
 
-    Unit(String label, String example) {
-      this.label = label;
+    Unit(String example) {
       this.example = example;
-    }
-
-    public String label() {
-      return label;
     }
 
     /** How a value looks in a file. */
@@ -308,7 +198,7 @@ public enum Measure implements MeasureType {
 
     /** The name in messages and in the reference. */
     String noun() {
-      return this == SHARE ? "percentage" : label;
+      return this == SHARE ? "percentage" : label();
     }
   }
 }

@@ -277,6 +277,11 @@ public final class ObjectShape<T> implements Shape<T> {
       return this;
     }
 
+    /** Adds a field that may be absent, and that no check refers to. */
+    public <V> Builder<T> field(String key, Shape<V> shape, Function<T, V> get, String doc) {
+      return with(Field.of(key, shape, get, doc));
+    }
+
     Builder<T> withAll(List<Field<T, ?>> more) {
       fields.addAll(more);
       return this;

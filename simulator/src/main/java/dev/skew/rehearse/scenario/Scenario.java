@@ -56,39 +56,6 @@ public record Scenario(
     baseline = Collections.unmodifiableMap(new TreeMap<>(baseline));
   }
 
-  /** A scenario with the default monitoring profile and baseline. */
-  public Scenario(
-      String name,
-      String description,
-      String teaches,
-      Instant start,
-      Duration duration,
-      Topology topology,
-      Machinery machinery,
-      List<Workload> workloads,
-      List<TimelineEntry> timeline,
-      List<Remedy> remedies,
-      List<Expectation> expect,
-      Optional<DrillPart> drill,
-      Model model) {
-    this(
-        name,
-        description,
-        teaches,
-        start,
-        duration,
-        topology,
-        machinery,
-        workloads,
-        timeline,
-        remedies,
-        expect,
-        drill,
-        model,
-        MonitoringProfile.DEFAULT,
-        Map.of());
-  }
-
   /** A scenario of the default model. */
   public Scenario(
       String name,
@@ -116,7 +83,9 @@ public record Scenario(
         remedies,
         expect,
         drill,
-        Model.DEFAULT);
+        Model.DEFAULT,
+        MonitoringProfile.DEFAULT,
+        Map.of());
   }
 
   /**
@@ -133,46 +102,21 @@ public record Scenario(
 
   /** A copy with other expectations. */
   public Scenario withExpect(List<Expectation> other) {
-    return new Scenario(
-        name,
-        description,
-        teaches,
-        start,
-        duration,
-        topology,
-        machinery,
-        workloads,
-        timeline,
-        remedies,
-        other,
-        drill,
-        model,
-        monitoring,
-        baseline);
+    return with(timeline, other, monitoring);
   }
 
   /** A copy with another monitoring profile. */
   public Scenario withMonitoring(MonitoringProfile other) {
-    return new Scenario(
-        name,
-        description,
-        teaches,
-        start,
-        duration,
-        topology,
-        machinery,
-        workloads,
-        timeline,
-        remedies,
-        expect,
-        drill,
-        model,
-        other,
-        baseline);
+    return with(timeline, expect, other);
   }
 
   /** A copy with another timeline. */
   public Scenario withTimeline(List<TimelineEntry> other) {
+    return with(other, expect, monitoring);
+  }
+
+  private Scenario with(
+      List<TimelineEntry> entries, List<Expectation> expectations, MonitoringProfile profile) {
     return new Scenario(
         name,
         description,
@@ -182,12 +126,12 @@ public record Scenario(
         topology,
         machinery,
         workloads,
-        other,
+        entries,
         remedies,
-        expect,
+        expectations,
         drill,
         model,
-        monitoring,
+        profile,
         baseline);
   }
 

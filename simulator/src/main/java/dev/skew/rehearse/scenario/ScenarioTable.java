@@ -160,7 +160,9 @@ final class ScenarioTable {
         List.of(),
         List.of(),
         Optional.empty(),
-        model);
+        model,
+        MonitoringProfile.DEFAULT,
+        Map.of());
   }
 
   private static <V> Field<Scenario, V> machinery(

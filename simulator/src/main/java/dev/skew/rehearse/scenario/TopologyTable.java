@@ -52,8 +52,6 @@ final class TopologyTable {
           Shapes.optional(Scalars.name("a service name")),
           Group::service,
           "Service these nodes run; required for role service.");
-  private static final Field<Group, Integer> COUNT =
-      Field.of("count", Scalars.count(1, MAX_NODES), Group::count, "Number of nodes.");
   private static final Field<Group, List<Region>> GROUP_REGIONS =
       Field.of(
               "regions",
@@ -78,7 +76,9 @@ final class TopologyTable {
               "node-group",
               new Group("", Optional.empty(), 1, List.of(), new Version(2, 1, 0), false),
               "Nodes of one role.")
-          .with(ROLE, SERVICE, COUNT, GROUP_REGIONS, VERSION, SPARE)
+          .with(ROLE, SERVICE)
+          .field("count", Scalars.count(1, MAX_NODES), Group::count, "Number of nodes.")
+          .with(GROUP_REGIONS, VERSION, SPARE)
           .check(TopologyTable::checkService, ROLE, SERVICE)
           .check(TopologyTable::checkVersion, ROLE, VERSION)
           .check(TopologyTable::checkSpare, ROLE, SPARE)

@@ -70,18 +70,16 @@ public record Workload(
   }
 
   /** The built-in targets. */
-  public enum Target implements Labelled {
-    CONSENSUS("consensus", Topology.Role.ETCD),
-    STORE("store", Topology.Role.STORE),
+  public enum Target implements Labelled.ByName {
+    CONSENSUS(Topology.Role.ETCD),
+    STORE(Topology.Role.STORE),
     /** The MySQL servers: writes to the primary, reads as the route says. */
-    REPLICAS("replicas", Topology.Role.MYSQL),
-    SERVICES("services", Topology.Role.SERVICE);
+    REPLICAS(Topology.Role.MYSQL),
+    SERVICES(Topology.Role.SERVICE);
 
-    private final String label;
     private final Topology.Role role;
 
-    Target(String label, Topology.Role role) {
-      this.label = label;
+    Target(Topology.Role role) {
       this.role = role;
     }
 
@@ -98,11 +96,6 @@ public record Workload(
         case REPLICAS -> List.of(Consistency.ONE);
         case SERVICES -> List.of(Consistency.PLAIN);
       };
-    }
-
-    @Override
-    public String label() {
-      return label;
     }
   }
 

@@ -48,20 +48,6 @@ final class WorkloadTable {
       Optional<Double> zipf,
       Optional<Skew.Hotspot> hotspot) {}
 
-  private static final Field<KeyParts, Optional<String>> PREFIX =
-      Field.of(
-          "prefix",
-          Shapes.optional(Scalars.name("a name")),
-          KeyParts::prefix,
-          "Key prefix (default: key-). Workloads with the same prefix share keys.");
-  private static final Field<KeyParts, Optional<String>> KEYSPACE =
-      Field.of(
-          "keyspace",
-          Shapes.optional(Scalars.name("a keyspace name")),
-          KeyParts::keyspace,
-          "Quorum store keyspace (default: the first).");
-  private static final Field<KeyParts, Integer> COUNT =
-      Field.of("count", Scalars.count(1, 1_000_000), KeyParts::count, "Number of keys.");
   private static final Field<KeyParts, Optional<Double>> ZIPF =
       Field.of(
           "zipf",
@@ -76,7 +62,18 @@ final class WorkloadTable {
               new KeyParts(
                   Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.empty()),
               "Key set and distribution.")
-          .with(PREFIX, KEYSPACE, COUNT, ZIPF, HOTSPOT_OF)
+          .field(
+              "prefix",
+              Shapes.optional(Scalars.name("a name")),
+              KeyParts::prefix,
+              "Key prefix (default: key-). Workloads with the same prefix share keys.")
+          .field(
+              "keyspace",
+              Shapes.optional(Scalars.name("a keyspace name")),
+              KeyParts::keyspace,
+              "Quorum store keyspace (default: the first).")
+          .field("count", Scalars.count(1, 1_000_000), KeyParts::count, "Number of keys.")
+          .with(ZIPF, HOTSPOT_OF)
           .check(WorkloadTable::checkKeys, ZIPF, HOTSPOT_OF)
           .makeRecord();
 
@@ -108,36 +105,33 @@ final class WorkloadTable {
       Field.of("transaction", WEIGHT, Mix::transaction, "Atomic writes of two keys (consensus).");
   private static final ObjectShape<Mix> MIX = mix();
 
-  private static final Field<Requests, Duration> TIMEOUT =
-      Field.of(
-          "timeout",
-          Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1)),
-          Requests::timeout,
-          "Timeout per attempt.");
-  private static final Field<Requests, Integer> RETRIES =
-      Field.of(
-          "retries",
-          Scalars.count(0, 20),
-          Requests::retries,
-          "Retries after a failure or timeout.");
-  private static final Field<Requests, Duration> BACKOFF =
-      Field.of(
-          "backoff",
-          Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
-          Requests::backoff,
-          "Delay before the first retry. Doubles with each retry.");
-  private static final Field<Requests, Long> VALUE_SIZE =
-      Field.of(
-          "valueSize", Scalars.size(0, 16 << 20), Requests::valueBytes, "Size of a written value.");
-  private static final Field<Requests, Double> CRITICAL =
-      Field.of(
-          "critical",
-          Scalars.SHARE,
-          Requests::critical,
-          "Percentage of operations marked critical.");
   private static final ObjectShape<Requests> REQUESTS =
       ObjectShape.of("requests", Requests.DEFAULT, "Client request settings.")
-          .with(TIMEOUT, RETRIES, BACKOFF, VALUE_SIZE, CRITICAL)
+          .field(
+              "timeout",
+              Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1)),
+              Requests::timeout,
+              "Timeout per attempt.")
+          .field(
+              "retries",
+              Scalars.count(0, 20),
+              Requests::retries,
+              "Retries after a failure or timeout.")
+          .field(
+              "backoff",
+              Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
+              Requests::backoff,
+              "Delay before the first retry. Doubles with each retry.")
+          .field(
+              "valueSize",
+              Scalars.size(0, 16 << 20),
+              Requests::valueBytes,
+              "Size of a written value.")
+          .field(
+              "critical",
+              Scalars.SHARE,
+              Requests::critical,
+              "Percentage of operations marked critical.")
           .makeRecord();
 
   /** The fields of a workload as a file has them. */

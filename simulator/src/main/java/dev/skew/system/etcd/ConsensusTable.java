@@ -17,35 +17,25 @@ final class ConsensusTable {
   private static final Shape<Duration> TIMER =
       Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
 
-  private static final Field<Unsafe, Boolean> LEASE_READS =
-      Field.of(
-          "leaseReads",
-          Scalars.BOOLEAN,
-          Unsafe::leaseReads,
-          "Serve linearizable reads from the leader's lease, which relies on its clock.");
-  private static final Field<Unsafe, Boolean> VOTES =
-      Field.of(
-          "votesNotPersisted",
-          Scalars.BOOLEAN,
-          Unsafe::votesNotPersisted,
-          "Do not persist votes, so a crash loses them.");
-  private static final Field<Unsafe, Boolean> FSYNC =
-      Field.of(
-          "fsyncSkipped",
-          Scalars.BOOLEAN,
-          Unsafe::fsyncSkipped,
-          "Acknowledge entries without fsync.");
   private static final ObjectShape<Unsafe> UNSAFE =
       ObjectShape.of(
               "unsafe", Unsafe.NONE, "Options that deliberately break Raft's safety guarantees.")
-          .with(LEASE_READS, VOTES, FSYNC)
+          .field(
+              "leaseReads",
+              Scalars.BOOLEAN,
+              Unsafe::leaseReads,
+              "Serve linearizable reads from the leader's lease, which relies on its clock.")
+          .field(
+              "votesNotPersisted",
+              Scalars.BOOLEAN,
+              Unsafe::votesNotPersisted,
+              "Do not persist votes, so a crash loses them.")
+          .field(
+              "fsyncSkipped",
+              Scalars.BOOLEAN,
+              Unsafe::fsyncSkipped,
+              "Acknowledge entries without fsync.")
           .makeRecord();
-  private static final Field<ConsensusSettings, Release> RELEASE =
-      Field.of(
-          "release",
-          Shapes.choice(Release.values()),
-          ConsensusSettings::release,
-          "etcd release to model.");
   private static final Field<ConsensusSettings, Duration> TICK =
       Field.of(
           "tick", TIMER, ConsensusSettings::tick, "Raft tick interval, on the node's own clock.");
@@ -61,59 +51,50 @@ final class ConsensusTable {
           TIMER,
           ConsensusSettings::election,
           "Election timeout; a multiple of tick. Randomized between 1x and 2x.");
-  private static final Field<ConsensusSettings, Boolean> PRE_VOTE =
-      Field.of(
-          "preVote",
-          Scalars.BOOLEAN,
-          ConsensusSettings::preVote,
-          "Run a pre-vote before incrementing the term.");
   private static final Field<ConsensusSettings, Boolean> CHECK_QUORUM =
       Field.of(
           "checkQuorum",
           Scalars.BOOLEAN,
           ConsensusSettings::checkQuorum,
           "Make a leader step down when it loses quorum.");
-  private static final Field<ConsensusSettings, Duration> REQUEST_TIMEOUT =
-      Field.of(
-          "requestTimeout",
-          TIMER,
-          ConsensusSettings::requestTimeout,
-          "Server-side request timeout (etcd uses 5s plus two election timeouts).");
-  private static final Field<ConsensusSettings, Integer> SNAPSHOT_COUNT =
-      Field.of(
-          "snapshotCount",
-          Scalars.count(1, 100_000_000),
-          ConsensusSettings::snapshotCount,
-          "Applied entries between snapshots.");
-  private static final Field<ConsensusSettings, Integer> CATCH_UP =
-      Field.of(
-          "catchUpEntries",
-          Scalars.count(0, 100_000_000),
-          ConsensusSettings::catchUpEntries,
-          "Entries retained after a snapshot for slow followers.");
-  private static final Field<ConsensusSettings, Boolean> VOTE_EVIDENCE =
-      Field.of(
-          "voteEvidence",
-          Scalars.BOOLEAN,
-          ConsensusSettings::voteEvidence,
-          "Detect and remove members that vote twice in a term. Not an etcd feature.");
   private static final Field<ConsensusSettings, Unsafe> UNSAFE_OF =
       Field.of("unsafe", UNSAFE, ConsensusSettings::unsafe, "Unsafe options (default: all off).");
   static final ObjectShape<ConsensusSettings> CONSENSUS =
       ObjectShape.of(
               "consensus", ConsensusSettings.DEFAULT, "Raft settings. The defaults match etcd 3.4.")
-          .with(
-              RELEASE,
-              TICK,
-              HEARTBEAT,
-              ELECTION,
-              PRE_VOTE,
-              CHECK_QUORUM,
-              REQUEST_TIMEOUT,
-              SNAPSHOT_COUNT,
-              CATCH_UP,
-              VOTE_EVIDENCE,
-              UNSAFE_OF)
+          .field(
+              "release",
+              Shapes.choice(Release.values()),
+              ConsensusSettings::release,
+              "etcd release to model.")
+          .with(TICK, HEARTBEAT, ELECTION)
+          .field(
+              "preVote",
+              Scalars.BOOLEAN,
+              ConsensusSettings::preVote,
+              "Run a pre-vote before incrementing the term.")
+          .with(CHECK_QUORUM)
+          .field(
+              "requestTimeout",
+              TIMER,
+              ConsensusSettings::requestTimeout,
+              "Server-side request timeout (etcd uses 5s plus two election timeouts).")
+          .field(
+              "snapshotCount",
+              Scalars.count(1, 100_000_000),
+              ConsensusSettings::snapshotCount,
+              "Applied entries between snapshots.")
+          .field(
+              "catchUpEntries",
+              Scalars.count(0, 100_000_000),
+              ConsensusSettings::catchUpEntries,
+              "Entries retained after a snapshot for slow followers.")
+          .field(
+              "voteEvidence",
+              Scalars.BOOLEAN,
+              ConsensusSettings::voteEvidence,
+              "Detect and remove members that vote twice in a term. Not an etcd feature.")
+          .with(UNSAFE_OF)
           .check(values -> refuseBrokenTicks(values, HEARTBEAT), TICK, HEARTBEAT)
           .check(values -> refuseBrokenTicks(values, ELECTION), TICK, ELECTION)
           .check(ConsensusTable::checkTimers, HEARTBEAT, ELECTION)

@@ -81,10 +81,6 @@ public final class MysqlServer implements NodeProcess {
     }
   }
 
-  /** Whoever waits for an answer asks again when it does not come. */
-  @Override
-  public void onUnreachable(NodeId peer, Channel channel) {}
-
   private void step(ReplicaInput input) {
     List<ReplicaEffect> effects = node.on(context.nowNanos(), input);
     for (int i = 0; i < effects.size(); i++) {

@@ -1,6 +1,5 @@
 package dev.skew.system.mysql;
 
-import dev.skew.rehearse.scenario.Distribution;
 import dev.skew.rehearse.scenario.DistributionTable;
 import dev.skew.rehearse.scenario.Field;
 import dev.skew.rehearse.scenario.ObjectShape;
@@ -16,36 +15,6 @@ public final class ReplicationTable {
   private static final Shape<Duration> TIMER =
       Scalars.duration(Duration.ofMillis(1), Duration.ofDays(1));
 
-  private static final Field<ReplicationSettings, Distribution> APPLY_TIME =
-      Field.of(
-          "applyTime",
-          DistributionTable.DISTRIBUTION,
-          ReplicationSettings::applyTime,
-          "Time to apply a transaction on a replica, excluding log sync.");
-  private static final Field<ReplicationSettings, Duration> THROTTLE =
-      Field.of(
-          "throttle",
-          Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
-          ReplicationSettings::throttle,
-          "Replication delay (SOURCE_DELAY).");
-  private static final Field<ReplicationSettings, Duration> RETENTION =
-      Field.of(
-          "retention",
-          Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(365)),
-          ReplicationSettings::retention,
-          "Binary log retention, enforced at rotation (binlog_expire_logs_seconds).");
-  private static final Field<ReplicationSettings, Long> FILE_SIZE =
-      Field.of(
-          "fileSize",
-          Scalars.size(4_096, 1L << 30),
-          ReplicationSettings::fileBytes,
-          "Binary log rotation size (max_binlog_size).");
-  private static final Field<ReplicationSettings, Boolean> AUTO_POSITION =
-      Field.of(
-          "autoPosition",
-          Scalars.BOOLEAN,
-          ReplicationSettings::autoPosition,
-          "Use GTID auto-positioning instead of file and position.");
   private static final Field<ReplicationSettings, Duration> HEARTBEAT =
       Field.of(
           "heartbeat",
@@ -58,35 +27,49 @@ public final class ReplicationTable {
           TIMER,
           ReplicationSettings::netTimeout,
           "Idle time before a replica reconnects (replica_net_timeout).");
-  private static final Field<ReplicationSettings, Duration> CONNECT_RETRY =
-      Field.of(
-          "connectRetry",
-          TIMER,
-          ReplicationSettings::connectRetry,
-          "Interval between connection attempts (SOURCE_CONNECT_RETRY).");
-  private static final Field<ReplicationSettings, Duration> TAKEOVER_TIMEOUT =
-      Field.of(
-          "takeoverTimeout",
-          TIMER,
-          ReplicationSettings::takeoverTimeout,
-          "Timeout for each wait in a promotion, after which it rolls back"
-              + " (dba.gtidWaitTimeout).");
 
   public static final ObjectShape<ReplicationSettings> REPLICATION =
       ObjectShape.of(
               "replication",
               ReplicationSettings.DEFAULT,
               "MySQL replication. The first server starts as the primary.")
-          .with(
-              APPLY_TIME,
-              THROTTLE,
-              RETENTION,
-              FILE_SIZE,
-              AUTO_POSITION,
-              HEARTBEAT,
-              NET_TIMEOUT,
-              CONNECT_RETRY,
-              TAKEOVER_TIMEOUT)
+          .field(
+              "applyTime",
+              DistributionTable.DISTRIBUTION,
+              ReplicationSettings::applyTime,
+              "Time to apply a transaction on a replica, excluding log sync.")
+          .field(
+              "throttle",
+              Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
+              ReplicationSettings::throttle,
+              "Replication delay (SOURCE_DELAY).")
+          .field(
+              "retention",
+              Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(365)),
+              ReplicationSettings::retention,
+              "Binary log retention, enforced at rotation (binlog_expire_logs_seconds).")
+          .field(
+              "fileSize",
+              Scalars.size(4_096, 1L << 30),
+              ReplicationSettings::fileBytes,
+              "Binary log rotation size (max_binlog_size).")
+          .field(
+              "autoPosition",
+              Scalars.BOOLEAN,
+              ReplicationSettings::autoPosition,
+              "Use GTID auto-positioning instead of file and position.")
+          .with(HEARTBEAT, NET_TIMEOUT)
+          .field(
+              "connectRetry",
+              TIMER,
+              ReplicationSettings::connectRetry,
+              "Interval between connection attempts (SOURCE_CONNECT_RETRY).")
+          .field(
+              "takeoverTimeout",
+              TIMER,
+              ReplicationSettings::takeoverTimeout,
+              "Timeout for each wait in a promotion, after which it rolls back"
+                  + " (dba.gtidWaitTimeout).")
           .check(ReplicationTable::checkHeartbeat, HEARTBEAT, NET_TIMEOUT)
           .makeRecord();
 

@@ -20,9 +20,6 @@ final class CallTable {
   private static final Shape<Duration> TIME =
       Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
 
-  private static final Field<Retry, Integer> ATTEMPTS =
-      Field.of(
-          "attempts", Scalars.count(0, 100), Retry::attempts, "Retries after the first attempt.");
   private static final Field<Retry, Duration> BASE =
       Field.of(
           "base",
@@ -35,92 +32,90 @@ final class CallTable {
           Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
           Retry::cap,
           "Upper limit of the backoff.");
-  private static final Field<Retry, Boolean> JITTER =
-      Field.of(
-          "jitter",
-          Scalars.BOOLEAN,
-          Retry::jitter,
-          "Randomize each backoff between zero and its maximum (full jitter).");
   private static final ObjectShape<Retry> RETRY =
       ObjectShape.of("retry", Retry.DEFAULT, "Retry policy with exponential backoff.")
-          .with(ATTEMPTS, BASE, CAP, JITTER)
+          .field(
+              "attempts",
+              Scalars.count(0, 100),
+              Retry::attempts,
+              "Retries after the first attempt.")
+          .with(BASE, CAP)
+          .field(
+              "jitter",
+              Scalars.BOOLEAN,
+              Retry::jitter,
+              "Randomize each backoff between zero and its maximum (full jitter).")
           .check(CallTable::checkCap, BASE, CAP)
           .makeRecord();
 
-  private static final Field<Budget, Boolean> BUDGET_ENABLED =
-      Field.of("enabled", Scalars.BOOLEAN, Budget::enabled, "Enable the retry budget.");
-  private static final Field<Budget, Double> BUDGET_SHARE =
-      Field.of(
-          "share", Scalars.SHARE, Budget::share, "Retries allowed, as a percentage of requests.");
-  private static final Field<Budget, Double> BUDGET_MINIMUM =
-      Field.of(
-          "minPerSecond",
-          Scalars.number(0, 100_000),
-          Budget::minPerSecond,
-          "Retries per second allowed per instance regardless of request rate.");
-  private static final Field<Budget, Duration> BUDGET_TTL =
-      Field.of(
-          "ttl",
-          Scalars.duration(Duration.ofSeconds(1), Duration.ofSeconds(60)),
-          Budget::ttl,
-          "Time a request counts toward the budget.");
   private static final ObjectShape<Budget> BUDGET =
       ObjectShape.of(
               "retry-budget", Budget.DEFAULT, "Retry budget, modeled on Finagle's RetryBudget.")
-          .with(BUDGET_ENABLED, BUDGET_SHARE, BUDGET_MINIMUM, BUDGET_TTL)
+          .field("enabled", Scalars.BOOLEAN, Budget::enabled, "Enable the retry budget.")
+          .field(
+              "share",
+              Scalars.SHARE,
+              Budget::share,
+              "Retries allowed, as a percentage of requests.")
+          .field(
+              "minPerSecond",
+              Scalars.number(0, 100_000),
+              Budget::minPerSecond,
+              "Retries per second allowed per instance regardless of request rate.")
+          .field(
+              "ttl",
+              Scalars.duration(Duration.ofSeconds(1), Duration.ofSeconds(60)),
+              Budget::ttl,
+              "Time a request counts toward the budget.")
           .makeRecord();
 
-  private static final Field<Breaker, Boolean> BREAKER_ENABLED =
-      Field.of("enabled", Scalars.BOOLEAN, Breaker::enabled, "Enable the circuit breaker.");
-  private static final Field<Breaker, Integer> WINDOW =
-      Field.of(
-          "window", Scalars.count(1, 100_000), Breaker::window, "Sliding window size, in calls.");
-  private static final Field<Breaker, Integer> MINIMUM_CALLS =
-      Field.of(
-          "minimumCalls",
-          Scalars.count(1, 100_000),
-          Breaker::minimumCalls,
-          "Minimum number of calls before the failure rate is evaluated.");
   private static final Field<Breaker, Double> FAILURES =
       Field.of(
           "failures", Scalars.SHARE, Breaker::failures, "Failure rate at which the breaker opens.");
-  private static final Field<Breaker, Duration> OPEN =
-      Field.of("open", TIME, Breaker::open, "Time the breaker stays open.");
-  private static final Field<Breaker, Integer> TRIALS =
-      Field.of(
-          "trials",
-          Scalars.count(1, 10_000),
-          Breaker::trials,
-          "Calls permitted in the half-open state.");
   private static final ObjectShape<Breaker> BREAKER =
       ObjectShape.of(
               "circuit-breaker",
               Breaker.DEFAULT,
               "Count-based circuit breaker, modeled on resilience4j.")
-          .with(BREAKER_ENABLED, WINDOW, MINIMUM_CALLS, FAILURES, OPEN, TRIALS)
+          .field("enabled", Scalars.BOOLEAN, Breaker::enabled, "Enable the circuit breaker.")
+          .field(
+              "window",
+              Scalars.count(1, 100_000),
+              Breaker::window,
+              "Sliding window size, in calls.")
+          .field(
+              "minimumCalls",
+              Scalars.count(1, 100_000),
+              Breaker::minimumCalls,
+              "Minimum number of calls before the failure rate is evaluated.")
+          .with(FAILURES)
+          .field("open", TIME, Breaker::open, "Time the breaker stays open.")
+          .field(
+              "trials",
+              Scalars.count(1, 10_000),
+              Breaker::trials,
+              "Calls permitted in the half-open state.")
           .check(CallTable::checkFailures, FAILURES)
           .makeRecord();
 
-  private static final Field<Cache, CacheMode> MODE =
-      Field.of(
-          "mode",
-          Shapes.choice(CacheMode.values()),
-          Cache::mode,
-          "`on` serves unexpired entries; `stale` also serves expired ones.");
-  private static final Field<Cache, Duration> TTL =
-      Field.of("ttl", TIME, Cache::ttl, "Time to live of an entry.");
-  private static final Field<Cache, Integer> CAPACITY =
-      Field.of(
-          "capacity", Scalars.count(1, 1_000_000), Cache::capacity, "Maximum number of entries.");
-  private static final Field<Cache, Boolean> DELETE_ON_ERROR =
-      Field.of(
-          "deleteOnError",
-          Scalars.BOOLEAN,
-          Cache::deleteOnError,
-          "Invalidate the entry when a read fails.");
   private static final ObjectShape<Cache> CACHE =
       ObjectShape.of("cache", Cache.DEFAULT, "Read cache in each instance of the caller.")
-          .with(MODE, TTL, CAPACITY, DELETE_ON_ERROR)
+          .field(
+              "mode",
+              Shapes.choice(CacheMode.values()),
+              Cache::mode,
+              "`on` serves unexpired entries; `stale` also serves expired ones.")
+          .field("ttl", TIME, Cache::ttl, "Time to live of an entry.")
+          .field(
+              "capacity",
+              Scalars.count(1, 1_000_000),
+              Cache::capacity,
+              "Maximum number of entries.")
+          .field(
+              "deleteOnError",
+              Scalars.BOOLEAN,
+              Cache::deleteOnError,
+              "Invalidate the entry when a read fails.")
           .makeRecord();
 
   static final Field<Call, String> FROM =

@@ -29,18 +29,6 @@ public final class ServiceTable {
   private static final Shape<Duration> TIME =
       Scalars.duration(Duration.ofMillis(1), Duration.ofMinutes(1));
 
-  private static final Field<Shedding, ShedPolicy> BY =
-      Field.of(
-          "by",
-          Shapes.choice(ShedPolicy.values()),
-          Shedding::by,
-          "Shed by queue length, queueing delay (codel) or request priority.");
-  private static final Field<Shedding, Integer> LIMIT =
-      Field.of(
-          "limit",
-          Scalars.count(1, 1_000_000),
-          Shedding::limit,
-          "For queue-length: length at which only critical requests are admitted.");
   private static final Field<Shedding, Duration> TARGET =
       Field.of(
           "target",
@@ -58,7 +46,17 @@ public final class ServiceTable {
               "shedding",
               Shedding.DEFAULT,
               "Load shedding: rejecting requests before the queue is full.")
-          .with(BY, LIMIT, TARGET, INTERVAL)
+          .field(
+              "by",
+              Shapes.choice(ShedPolicy.values()),
+              Shedding::by,
+              "Shed by queue length, queueing delay (codel) or request priority.")
+          .field(
+              "limit",
+              Scalars.count(1, 1_000_000),
+              Shedding::limit,
+              "For queue-length: length at which only critical requests are admitted.")
+          .with(TARGET, INTERVAL)
           .check(ServiceTable::checkInterval, TARGET, INTERVAL)
           .makeRecord();
 

@@ -94,67 +94,58 @@ public final class StoreTable {
           .check(StoreTable::checkReplicas, REPLICAS)
           .make(StoreTable::keyspace);
 
-  private static final Field<Repair, Boolean> HINTS =
-      Field.of(
-          "hintedHandoff",
-          Scalars.BOOLEAN,
-          Repair::hintedHandoff,
-          "Store hints on the coordinator for unresponsive replicas.");
-  private static final Field<Repair, Duration> HINT_WINDOW =
-      Field.of(
-          "hintWindow",
-          Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(31)),
-          Repair::hintWindow,
-          "Maximum replica downtime for which hints are stored.");
-  private static final Field<Repair, Boolean> READ_REPAIR =
-      Field.of(
-          "readRepair", Scalars.BOOLEAN, Repair::readRepair, "Repair stale replicas during reads.");
-  private static final Field<Repair, Duration> ANTI_ENTROPY =
-      Field.of(
-          "antiEntropy",
-          Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
-          Repair::antiEntropy,
-          "Interval between Merkle tree comparisons; 0s disables them.");
-  private static final Field<Repair, Duration> SUSPECT_AFTER =
-      Field.of(
-          "suspectAfter",
-          Scalars.duration(Duration.ofMillis(100), Duration.ofHours(1)),
-          Repair::suspectAfter,
-          "Time without contact before a peer is marked down.");
   private static final ObjectShape<Repair> REPAIR =
       ObjectShape.of("repair", Repair.DEFAULT, "Replica repair and failure detection.")
-          .with(HINTS, HINT_WINDOW, READ_REPAIR, ANTI_ENTROPY, SUSPECT_AFTER)
+          .field(
+              "hintedHandoff",
+              Scalars.BOOLEAN,
+              Repair::hintedHandoff,
+              "Store hints on the coordinator for unresponsive replicas.")
+          .field(
+              "hintWindow",
+              Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(31)),
+              Repair::hintWindow,
+              "Maximum replica downtime for which hints are stored.")
+          .field(
+              "readRepair",
+              Scalars.BOOLEAN,
+              Repair::readRepair,
+              "Repair stale replicas during reads.")
+          .field(
+              "antiEntropy",
+              Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
+              Repair::antiEntropy,
+              "Interval between Merkle tree comparisons; 0s disables them.")
+          .field(
+              "suspectAfter",
+              Scalars.duration(Duration.ofMillis(100), Duration.ofHours(1)),
+              Repair::suspectAfter,
+              "Time without contact before a peer is marked down.")
           .makeRecord();
 
-  private static final Field<CommitLog, Boolean> PERIODIC =
-      Field.of(
-          "periodic",
-          Scalars.BOOLEAN,
-          CommitLog::periodic,
-          "Acknowledge writes before fsync. A power failure can lose them.");
-  private static final Field<CommitLog, Duration> PERIOD =
-      Field.of("period", TIMER, CommitLog::period, "Sync interval in periodic mode.");
   private static final ObjectShape<CommitLog> COMMIT_LOG =
       ObjectShape.of("commit-log", CommitLog.DEFAULT, "Commit log durability.")
-          .with(PERIODIC, PERIOD)
+          .field(
+              "periodic",
+              Scalars.BOOLEAN,
+              CommitLog::periodic,
+              "Acknowledge writes before fsync. A power failure can lose them.")
+          .field("period", TIMER, CommitLog::period, "Sync interval in periodic mode.")
           .makeRecord();
 
-  private static final Field<Uncertainty, Duration> ERROR =
-      Field.of(
-          "error",
-          Scalars.duration(Duration.ZERO, Duration.ofMinutes(1)),
-          Uncertainty::error,
-          "Maximum clock error right after synchronization.");
-  private static final Field<Uncertainty, Double> DRIFT =
-      Field.of(
-          "drift",
-          Scalars.rate(0, 500_000),
-          Uncertainty::driftPpm,
-          "Maximum drift between synchronizations.");
   private static final ObjectShape<Uncertainty> UNCERTAINTY =
       ObjectShape.of(
               "uncertainty", Uncertainty.DEFAULT, "Clock error bounds assumed by commit-wait.")
-          .with(ERROR, DRIFT)
+          .field(
+              "error",
+              Scalars.duration(Duration.ZERO, Duration.ofMinutes(1)),
+              Uncertainty::error,
+              "Maximum clock error right after synchronization.")
+          .field(
+              "drift",
+              Scalars.rate(0, 500_000),
+              Uncertainty::driftPpm,
+              "Maximum drift between synchronizations.")
           .makeRecord();
 
   static final Field<StoreSettings, List<Keyspace>> KEYSPACES =

@@ -18,7 +18,9 @@ public sealed interface RaftAct extends Fault {
   }
 
   /** Why it cannot be done to somebody who is no member of the group. */
-  Reason rejection(Member stranger);
+  default Reason rejection(Member stranger) {
+    return Refusal.NOT_A_MEMBER.with(stranger.id(), stranger.role());
+  }
 
   /** The text of {@link #rejection}. */
   default String refusalOf(Member stranger) {
@@ -44,41 +46,19 @@ public sealed interface RaftAct extends Fault {
    *     data of the most advanced of them ({@code etcd --force-new-cluster}), and nobody else is
    *     asked or stopped
    */
-  record Promote(boolean force) implements RaftAct {
-
-    @Override
-    public Reason rejection(Member stranger) {
-      return RaftAct.noMember(stranger);
-    }
-  }
+  record Promote(boolean force) implements RaftAct {}
 
   /**
    * A member that belonged to another partition gets the leader's data and is started: {@code
    * etcdctl member remove}, {@code member add}, and an empty data directory.
    */
-  record Rejoin() implements RaftAct {
-
-    @Override
-    public Reason rejection(Member stranger) {
-      return RaftAct.noMember(stranger);
-    }
-  }
+  record Rejoin() implements RaftAct {}
 
   /**
    * Writes that a member's WAL holds and that the leader's log contradicts are asked for again,
    * each as long as nobody has changed its key since.
    */
-  record ReplayWal() implements RaftAct {
-
-    @Override
-    public Reason rejection(Member stranger) {
-      return RaftAct.noMember(stranger);
-    }
-  }
-
-  private static Reason noMember(Member stranger) {
-    return Refusal.NOT_A_MEMBER.with(stranger.id(), stranger.role());
-  }
+  record ReplayWal() implements RaftAct {}
 
   /**
    * {@code kill -TERM 1} in the container of a member that believes it leads: it hands the
@@ -90,11 +70,6 @@ public sealed interface RaftAct extends Fault {
 
     public StepDown {
       Ranges.notNegative("down", down);
-    }
-
-    @Override
-    public Reason rejection(Member stranger) {
-      return RaftAct.noMember(stranger);
     }
   }
 

@@ -11,23 +11,23 @@ import java.util.Optional;
 public interface NodeProcess {
 
   /** The process has started, and recovered what its disk holds. */
-  void onStart();
+  default void onStart() {}
 
   void onMessage(NodeId from, Channel channel, WireMessage message);
 
   void onTimer(Object token);
 
   /** A disk request is complete. */
-  void onDisk(Object token);
+  default void onDisk(Object token) {}
 
   /** The connection to a peer broke; messages sent to it lately may be lost. */
-  void onDisconnect(NodeId peer, Channel channel);
+  default void onDisconnect(NodeId peer, Channel channel) {}
 
   /** The process is asked to end, and does so by {@link NodeContext#exit} when it is ready. */
   void onTerminate();
 
   /** A message to a peer found no connection and was given up. */
-  void onUnreachable(NodeId peer, Channel channel);
+  default void onUnreachable(NodeId peer, Channel channel) {}
 
   /** Estimated heap of the state that a crash discards, from counts. */
   default long estimatedBytes() {
