@@ -23,6 +23,7 @@
     <module>simulator/testkit</module>
     <module>scenarios</module>
     <module>benchmarks</module>
+    <module>docs/extending</module>
   </modules>
 
   <properties>

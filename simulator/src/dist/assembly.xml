@@ -43,6 +43,7 @@
         <include>visualizer/grafana/**</include>
       </includes>
       <excludes>
+        <exclude>docs/extending/target/**</exclude>
         <exclude>scenarios/pom.xml</exclude>
         <exclude>scenarios/src/**</exclude>
         <exclude>scenarios/target/**</exclude>

@@ -4,6 +4,7 @@
 #   JAVA_HOME       the Java installation, 17 or later (default: the java on PATH)
 #   SKEW_JAVA_OPTS  additional JVM options, for example -Xmx4g; they override the defaults
 #   SKEW_CACHE      directory for the class data archive, or "off"
+#   SKEW_CLASSPATH  jars or directories with additional systems, separated by colons
 
 say() { printf 'skew: %s\n' "$*" >&2; }
 fail() { say "$@"; exit 3; }
@@ -91,8 +92,13 @@ launch() {
   jar=$1 scenarios=$2 cache=${SKEW_CACHE:-$3}
   shift 3
   choose_jvm_options "$@"
+  if [ -n "${SKEW_CLASSPATH:-}" ]; then
+    set -- -cp "$jar:$SKEW_CLASSPATH" dev.skew.serve.cli.Main "$@"
+  else
+    set -- -jar "$jar" "$@"
+  fi
   # shellcheck disable=SC2086 # the options are meant to be split
-  set -- $collector $compiler ${SKEW_JAVA_OPTS:-} -jar "$jar" "$@"
+  set -- $collector $compiler ${SKEW_JAVA_OPTS:-} "$@"
 
   # Suggested commands name the program as the user did.
   program=$0

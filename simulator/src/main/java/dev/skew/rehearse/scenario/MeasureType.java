@@ -12,6 +12,11 @@ public interface MeasureType extends Labelled {
   /** What it counts, in a few words. */
   String meaning();
 
+  static MeasureType of(String label, Measure.Unit unit, String meaning) {
+    record Declared(String label, Measure.Unit unit, String meaning) implements MeasureType {}
+    return new Declared(label, unit, meaning);
+  }
+
   /** The built-in measures, then those that systems add. */
   static List<MeasureType> all() {
     List<MeasureType> all = new ArrayList<>(List.of(Measure.values()));

@@ -21,6 +21,7 @@ public enum Refusal implements ReasonCode {
   WRITES_NOT_FROZEN("writes{0} are not frozen"),
   NO_NODES_OF_ROLE("the topology has no nodes of role {0}"),
   WRITE_TARGET(" to target {0}"),
+  WRONG_ROLE("{0} has role {1}; this command applies only to nodes of role {2}"),
   NO_PEERS("all nodes are selected, which leaves no peers; select fewer nodes"),
   NO_LEADER("the cluster has no leader"),
   TOO_FEW_NODES("cannot select {0} nodes: found only {1}{2}"),

@@ -8,6 +8,7 @@ import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.NodeSelector.Group;
+import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.SelectionRefusedException;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
@@ -70,6 +71,14 @@ public final class Choices {
   public List<NodeId> ofRole(
       String role, NodeSelector selector, ReasonCode ifNone, ReasonCode ifOther) {
     return only(require(role, ifNone), selector, other -> ifOther.with(other.id(), other.role()));
+  }
+
+  /** The same with generic messages. */
+  public List<NodeId> ofRole(String role, NodeSelector selector) {
+    return only(
+        require(role, Refusal.NO_NODES_OF_ROLE),
+        selector,
+        other -> Refusal.WRONG_ROLE.with(other.id(), other.role(), role));
   }
 
   /** The members of a role; refuses the command if there are none. */

@@ -35,6 +35,15 @@ public record SearchEntry(
     return new SearchEntry(name, "", targetFlag, targets, false, List.of(strengths));
   }
 
+  /** Tried on each node of one role. */
+  public static SearchEntry onEachNode(String name, String role, String... strengths) {
+    return at(
+        name,
+        "--nodes",
+        scope -> scope.withRole(role).stream().map(each -> each.id().name()).toList(),
+        strengths);
+  }
+
   public SearchEntry withFlags(String common) {
     return new SearchEntry(name, common, targetFlag, targets, needsPeers, strengths);
   }

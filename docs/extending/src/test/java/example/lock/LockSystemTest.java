@@ -1,0 +1,124 @@
+package example.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.drill.DrillWatch;
+import dev.skew.rehearse.drill.HiddenFault;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.scenario.ScenarioSchema;
+import dev.skew.rehearse.shell.Desk;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Test;
+
+class LockSystemTest {
+
+  private static final Path SCENARIO = Path.of("stuck-locks.yaml");
+
+  @Test
+  void theScenarioMeetsItsExpectationsAndIsDeterministic() throws Exception {
+    RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
+
+    Report report = new Simulation().run(request, RunListener.NONE);
+
+    assertThat(report.expectations()).hasSize(6).allMatch(Report.ExpectationResult::met);
+    assertThat(new Simulation().run(request, RunListener.NONE)).isEqualTo(report);
+  }
+
+  @Test
+  void withoutTheFaultItsSymptomsAreMissing() throws Exception {
+    Scenario healthy = ScenarioReader.read(SCENARIO).withTimeline(List.of());
+
+    Report report = new Simulation().run(RunRequest.of(healthy, 1), RunListener.NONE);
+
+    assertThat(report.expectations())
+        .extracting(Report.ExpectationResult::met)
+        .containsExactly(true, false, false, true, false, false);
+  }
+
+  @Test
+  void theShellListsTheLocksUntilTheFaultIsCleared() throws Exception {
+    RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
+    try (Desk desk = new Desk(request, 100 * SimTime.SECOND, List.of(), RunListener.NONE)) {
+      assertThat(desk.type("ssh lock-0 lockctl").out().lines()).hasSizeGreaterThan(15);
+      assertThat(desk.type("curl lock-0:7400/metrics").out()).contains("lock_leases ");
+      assertThat(desk.type("kubectl get statefulsets").out()).containsPattern("lock +1/1");
+      assertThat(desk.type("help").out()).contains("lockctl");
+
+      desk.type("chaos clear && sleep 5");
+
+      assertThat(desk.type("ssh lock-0 lockctl").out().lines()).hasSizeLessThan(10);
+    }
+  }
+
+  @Test
+  void sharedFaultsApplyToItsNodes() throws Exception {
+    RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
+    try (Desk desk = new Desk(request, 10 * SimTime.SECOND, List.of(), RunListener.NONE)) {
+      desk.type("chaos node crash --kind kill --nodes role:lock && sleep 30");
+
+      assertThat(desk.type("ssh lock-0 lockctl").err()).contains("does not respond");
+      assertThat(desk.type("promql 'up{job=\"lock\"}'").out()).contains("=> 0");
+    }
+  }
+
+  @Test
+  void aDrillHidesTheFaultUnderItsOwnClass() throws Exception {
+    RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
+    DrillWatch watch = new DrillWatch(request);
+
+    new Simulation().run(request, watch);
+
+    assertThat(watch.faults())
+        .extracting(fault -> fault.what().label(), HiddenFault::nodes)
+        .containsExactly(Tuple.tuple("stuck-locks", List.of("lock-0")));
+  }
+
+  @Test
+  void helpSchemaAndReferenceDeriveFromTheDeclarations() {
+    assertThat(FaultGrammar.help("lock")).contains("chaos lock stall-expiry");
+    assertThat(ScenarioSchema.json()).contains("\"locks\"", "\"lock\"", "\"overdue-leases\"");
+    assertThat(ScenarioSchema.reference())
+        .contains("`chaos lock stall-expiry`", "`lease`", "`lease-expired`");
+  }
+
+  @Test
+  void mistakesAreReportedWithTheirPlace() throws Exception {
+    String text =
+        Files.readString(SCENARIO)
+            .replace("lease: 2s", "leese: 2s")
+            .replace("--nodes lock-0", "--nodes client-0");
+
+    assertThatThrownBy(() -> ScenarioReader.read("x.yaml", text))
+        .hasMessageContainingAll(
+            "x.yaml:8:", "did you mean lease?", "x.yaml:12:", "client-0 has role client");
+  }
+
+  @Test
+  void theGuideQuotesTheExample() throws Exception {
+    Matcher block =
+        Pattern.compile("(?s)\\]\\(extending/([^)]+)\\):\n\n```\\w+\n(.*?)```")
+            .matcher(Files.readString(Path.of("../extending.md")));
+    List<MatchResult> quotes = block.results().toList();
+
+    assertThat(quotes).hasSizeGreaterThan(4);
+    for (MatchResult quote : quotes) {
+      assertThat(Path.of(quote.group(1)))
+          .content()
+          .containsIgnoringWhitespaces(quote.group(2).split("\n\n"));
+    }
+  }
+}
