@@ -15,10 +15,10 @@ export function scenarioLanguage(schema: Schema): Extension {
 }
 
 function complete(schema: Schema, context: CompletionContext): CompletionResult | null {
-  const value = context.matchBefore(/[\w-]+:\s+[\w-]*$/);
+  const value = context.matchBefore(/[\w-]+:\s+[\w -]*$/);
   if (value) {
     const [key = ""] = value.text.split(":");
-    const start = value.from + value.text.search(/[\w-]*$/);
+    const start = value.from + value.text.search(/(?<=\s)(?! )[\w -]*$/);
     const path = [...pathAt(context.state.sliceDoc(0, value.from)), key];
     return { from: start, options: valuesAt(schema, path) };
   }

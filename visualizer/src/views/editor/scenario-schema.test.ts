@@ -20,6 +20,13 @@ it("knows the values of a field that has few", () => {
   expect(roles.map(({ label }) => label)).toContain("etcd");
 });
 
+it("suggests the declared fault commands", () => {
+  const commands = valuesAt(published, ["timeline", ITEM, "fault"]).map(({ label }) => label);
+
+  expect(commands).toContain("chaos network partition");
+  expect(commands).toContain("chaos replication stop");
+});
+
 it("knows nothing of what nobody described", () => {
   expect(fieldsAt(published, ["no-such-field"])).toEqual([]);
 });

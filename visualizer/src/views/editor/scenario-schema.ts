@@ -10,6 +10,7 @@ export interface Schema {
   readonly items?: Schema;
   readonly oneOf?: readonly Schema[];
   readonly enum?: readonly unknown[];
+  readonly examples?: readonly unknown[];
 }
 
 export interface Choice {
@@ -29,8 +30,8 @@ export function fieldsAt(root: Schema, path: readonly string[]): Choice[] {
 
 /** The values that a field can have, where these are few. */
 export function valuesAt(root: Schema, path: readonly string[]): Choice[] {
-  return reach(root, path).flatMap(({ enum: values = [] }) =>
-    values.map((value) => ({ label: String(value), info: "" })),
+  return reach(root, path).flatMap(({ enum: values = [], examples = [] }) =>
+    [...values, ...examples].map((value) => ({ label: String(value), info: "" })),
   );
 }
 

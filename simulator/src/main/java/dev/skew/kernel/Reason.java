@@ -15,8 +15,8 @@ public record Reason(String code, String text, String releasedText) {
   public static final Reason NONE = new Reason("", "", "");
 
   /**
-   * Output of a simulated program, such as an etcd or MySQL error. It is part of the model: only a
-   * new model may change it. Messages in Skew's own words come from a {@link ReasonCode}.
+   * Output of a simulated program, such as a database error. It is part of the model: only a new
+   * model may change it. Messages in Skew's own words come from a {@link ReasonCode}.
    */
   public static Reason verbatim(String text) {
     return text.isEmpty() ? NONE : new Reason("verbatim", text, text);

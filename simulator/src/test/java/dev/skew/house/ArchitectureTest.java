@@ -1,9 +1,11 @@
 package dev.skew.house;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -14,7 +16,12 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -33,6 +40,7 @@ class ArchitectureTest {
           "kernel",
           "kernel.pekko",
           "kernel.text",
+          "world.plugin",
           "world.meter",
           "world.topology",
           "world.clock",
@@ -46,6 +54,9 @@ class ArchitectureTest {
           "world.node",
           "world.workload",
           "world.fault",
+          "world.fault.spi",
+          "world.fault.grammar",
+          "world.fault.nemesis",
           "world.check",
           "observe.log",
           "observe.telemetry",
@@ -62,10 +73,16 @@ class ArchitectureTest {
           "observe.sql",
           "observe.dashboard",
           "rehearse.scenario",
+          "rehearse.meter",
+          "rehearse.cluster",
           "rehearse.simulation",
+          "rehearse.timeline",
+          "rehearse.monitor",
+          "rehearse.measure",
+          "rehearse.run",
+          "rehearse.recording",
           "rehearse.scene",
           "rehearse.whatif",
-          "rehearse.fidelity",
           "rehearse.handbook",
           "rehearse.runbook",
           "rehearse.shell",
@@ -77,6 +94,16 @@ class ArchitectureTest {
           "rehearse.tune",
           "rehearse.search",
           "rehearse.maturity",
+          "rehearse.system",
+          "system.host",
+          "system.client",
+          "system.etcd.server",
+          "system.etcd.etcdctl",
+          "system.etcd.fidelity",
+          "system.etcd",
+          "system.store",
+          "system.mysql",
+          "system.service",
           "serve.result",
           "serve.report",
           "serve.history",
@@ -98,12 +125,16 @@ class ArchitectureTest {
           "serve.cli.assess",
           "serve.cli");
 
+  /** The comparison with real etcd clusters, which {@code skew fidelity} calls. */
+  private static final String FIDELITY = ROOT + ".system.etcd.fidelity";
+
   /** Where actors live, or are driven from. */
   private static final String[] PEKKO_IS_SEEN_IN =
       packages("kernel.pekko", "world.node", "world.workload", "serve..");
 
   /** What drives actors from outside, and needs no more of them than a reference to tell. */
-  private static final String[] TELLS_ACTORS = packages("rehearse.simulation", "rehearse.fidelity");
+  private static final String[] TELLS_ACTORS =
+      packages("rehearse.simulation", "rehearse.run", "system.etcd.fidelity");
 
   /** Puts the state of Pekko's own source of chance in the hands of a seed. */
   private static final String TAMES_CHANCE = ROOT + ".kernel.pekko.ThreadRandom";
@@ -121,9 +152,33 @@ class ArchitectureTest {
           "world.quorum",
           "world.replica",
           "world.service",
-          "world.fault",
+          "world.fault..",
           "world.check",
           "observe.promql");
+
+  /** The pure protocol of each system, by folder. */
+  private static final Map<String, String> PROTOCOLS =
+      Map.of(
+          "etcd",
+          "world.raft",
+          "store",
+          "world.quorum",
+          "mysql",
+          "world.replica",
+          "service",
+          "world.service");
+
+  /** The shared classes that may use a protocol. */
+  private static final List<String> USE_A_PROTOCOL =
+      List.of(
+          // The Java API exposes its merge policy.
+          "rehearse.scenario.StoreSettings",
+          // A session's position is a GTID set.
+          "world.workload.Session",
+          // Tables hash values as the store does, so that they can be joined with its conflicts.
+          "observe.table.WrittenValue",
+          // The cost ledger prices the store's conflicts.
+          "rehearse.ledger.Tally");
 
   static final DescribedPredicate<JavaAccess<?>> WALL_CLOCK =
       callTo(
@@ -204,6 +259,66 @@ class ArchitectureTest {
   }
 
   @ArchTest
+  static void noSystemUsesAnother(JavaClasses classes) {
+    slices().matching(ROOT + ".system.(*)..").should().notDependOnEachOther().check(classes);
+  }
+
+  @ArchTest
+  static void sharedCodeUsesNoSystem(JavaClasses classes) {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ROOT + ".system..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage(ROOT + ".system..").and(not(resideInAPackage(FIDELITY))))
+        .check(classes);
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(FIDELITY, ROOT + ".serve.cli..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(FIDELITY)
+        .check(classes);
+  }
+
+  @ArchTest
+  static void onlyItsSystemUsesAProtocol(JavaClasses classes) {
+    PROTOCOLS.forEach(
+        (system, protocol) ->
+            noClasses()
+                .that()
+                .resideOutsideOfPackages(packages("system." + system + "..", protocol))
+                .and(
+                    describe(
+                        "are not listed",
+                        type ->
+                            USE_A_PROTOCOL.stream()
+                                .noneMatch(name -> type.getName().startsWith(ROOT + "." + name))))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT + "." + protocol)
+                .check(classes));
+  }
+
+  /** These fail for systems from other jars. They remain for the Java API. */
+  @ArchTest
+  static void nothingAssumesThatAllSystemsAreBuiltIn(JavaClasses classes) {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Scenario.class)
+        .should()
+        .accessTargetWhere(
+            callTo(
+                "the built-in value of a role, target or measure",
+                target ->
+                    isMember(target, Topology.Node.class, "role")
+                        || isMember(target, Workload.class, "target")
+                        || isMember(target, Scenario.class, "targetOf")
+                        || isMember(target, Expectation.Probe.OfMeasure.class, "measure")))
+        .check(classes);
+  }
+
+  @ArchTest
   static void everyPackageIsNullMarkedAndSaysWhatItIsFor(JavaClasses classes) {
     Set<JavaPackage> found = new TreeSet<>(java.util.Comparator.comparing(JavaPackage::getName));
     classes.forEach(type -> found.add(type.getPackage()));
@@ -281,7 +396,10 @@ class ArchitectureTest {
   static void theWorldStartsNoThreadsAndNoFutures(JavaClasses classes) {
     noClasses()
         .that()
-        .resideInAnyPackage(packages("world..", "observe.."))
+        .resideInAnyPackage(packages("world..", "observe..", "system.."))
+        .and()
+        .doNotHaveFullyQualifiedName(
+            FIDELITY + ".FidelityStudy") // runs whole simulations in parallel
         .should()
         .dependOnClassesThat(
             resideInAPackage("java.util.concurrent..")
@@ -317,7 +435,7 @@ class ArchitectureTest {
   static void theWorldComputesTheSameOnEveryJvm(JavaClasses classes) {
     noClasses()
         .that()
-        .resideInAnyPackage(packages("kernel..", "world..", "observe.."))
+        .resideInAnyPackage(packages("kernel..", "world..", "observe..", "system.."))
         .should()
         .accessTargetWhere(LOOSE_MATH)
         .check(classes);

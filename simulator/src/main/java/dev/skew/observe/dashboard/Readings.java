@@ -19,7 +19,7 @@ final class Readings {
   private static final Map<String, String> FORMER_QUERIES =
       Map.of(
           TruthHealth.STALENESS,
-          "max(mysql_slave_lag_seconds)",
+          TruthHealth.RELEASED_STALENESS,
           TruthAudit.HELD_FOR_DOWN,
           "max(store_down_members) or vector(0)");
 

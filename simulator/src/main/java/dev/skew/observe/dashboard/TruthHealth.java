@@ -25,6 +25,7 @@ final class TruthHealth implements Dashboard {
 
   static final String LAG_P99 = "quantile(0.99, " + LAGS + ")";
   static final String STALENESS = "max(" + LAGS + ")";
+  static final String RELEASED_STALENESS = "max(mysql_slave_lag_seconds)";
 
   /** A replica whose SQL thread stands has no lag to show, which is worse than a large one. */
   static final String SILENT_REPLICAS = "sum(mysql_slave_status_slave_sql_running == bool 0)";

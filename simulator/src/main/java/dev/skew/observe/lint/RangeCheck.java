@@ -10,6 +10,7 @@ import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.FloatText;
+import dev.skew.world.plugin.Plugins;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,14 +26,13 @@ final class RangeCheck implements RuleLint.Check {
       Map.of(
           // Linux clamps the offset to MAXPHASE and the error to NTP_PHASE_LIMIT.
           "node_timex_offset_seconds",
-              new Range(
-                  -0.5, 0.5, "abs(node_time_seconds - timestamp(node_time_seconds)) > THRESHOLD"),
-          "node_timex_maxerror_seconds", new Range(0, 16, "node_timex_maxerror_seconds >= 16"),
-          "node_timex_sync_status", FLAG,
-          "up", FLAG,
-          "mysql_up", FLAG,
-          "etcd_server_has_leader", FLAG,
-          "etcd_server_is_leader", FLAG);
+          new Range(-0.5, 0.5, "abs(node_time_seconds - timestamp(node_time_seconds)) > THRESHOLD"),
+          "node_timex_maxerror_seconds",
+          new Range(0, 16, "node_timex_maxerror_seconds >= 16"),
+          "node_timex_sync_status",
+          FLAG,
+          "up",
+          FLAG);
 
   /** Operations whose result stays within each of these ranges. */
   private static final List<String> FUNCTIONS =
@@ -57,7 +57,10 @@ final class RangeCheck implements RuleLint.Check {
   private static void look(
       Binary binary, Expr operand, Expr threshold, int sign, Findings findings) {
     String metric = metricOf(operand);
-    Range range = RANGES.get(metric);
+    boolean isFlag =
+        Plugins.of(MetricFacts.class).stream()
+            .anyMatch(each -> each.flagMetrics().contains(metric));
+    Range range = isFlag ? FLAG : RANGES.get(metric);
     if (range == null || !(Trees.bare(threshold) instanceof NumberLiteral number)) {
       return;
     }

@@ -19,9 +19,7 @@ record EventTable(EventLog log) implements Table {
           text("node_id", "node that wrote the line; operator for operator tools"),
           text("level", "debug, info, warn or error"),
           text(
-              "component",
-              "etcd, store, mysqld, server, client, audit, ntpd, systemd-resolved"
-                  + " or a service name"),
+              "component", "program or service that wrote the line, such as ntpd, client or audit"),
           text("kind", "event type, such as role-changed"),
           text("message", "log message"),
           text("fields", "structured fields, as JSON"));

@@ -18,7 +18,7 @@ final class HeartbeatTable implements Table {
           text("node_id", "node that sent the heartbeats"),
           time("first_seen", "time of the first heartbeat with this version"),
           time("last_seen", "time of the latest heartbeat with this version"),
-          text("role", "etcd, store, mysql or service"),
+          text("role", "role of the node"),
           text("region", "region of the node"));
 
   private record Life(Machine machine, Version version) {}

@@ -15,8 +15,7 @@ public final class WriteLog {
   private static final TableSchema SCHEMA =
       TableSchema.of(
           "write_log",
-          "Writes accepted by servers: the quorum store's write log, plus writes"
-              + " acknowledged by etcd and MySQL.",
+          "Writes accepted by servers, from their own logs or their acknowledgments.",
           text("entity_id", "key"),
           number("value_hash", "hash of the value; NULL for a deletion"),
           text("node_id", "server that accepted the write"),

@@ -122,7 +122,7 @@ public final class TelemetryWatch {
       return audit(nowNanos).untested(query, fromNanos, toNanos).map(Caveat::notTested);
     }
     return probe instanceof Probe.OfMeasure measure
-            && measure.measure() == Measure.LONGEST_UNPAGED_OUTAGE
+            && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
             && !hasOwnPager()
         ? gate.paging(measure.condition())
         : Optional.empty();

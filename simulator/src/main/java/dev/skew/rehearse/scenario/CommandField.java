@@ -6,12 +6,45 @@ import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.grammar.FaultGrammar.Given;
 import dev.skew.world.fault.nemesis.Feasibility;
+import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.fault.spi.Verb;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** A field that holds a command line: each mistake is shown where it stands in the line. */
 final class CommandField {
+
+  /** Text, for which the schema suggests every declared command. */
+  static final Shape<String> COMMAND =
+      new Shape<>() {
+        private final Shape<String> text = Scalars.text(4_096);
+
+        @Override
+        public @Nullable String read(Node node, Place place, @Nullable String base) {
+          return text.read(node, place, base);
+        }
+
+        @Override
+        public Map<String, Object> schema(Map<String, Object> definitions) {
+          Map<String, Object> schema = new LinkedHashMap<>(text.schema(definitions));
+          schema.put("examples", FaultTypes.verbs().stream().map(Verb::call).toList());
+          return schema;
+        }
+
+        @Override
+        public String description() {
+          return text.description();
+        }
+
+        @Override
+        public String type() {
+          return text.type();
+        }
+      };
 
   private CommandField() {}
 

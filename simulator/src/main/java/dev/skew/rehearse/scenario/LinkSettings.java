@@ -53,7 +53,7 @@ public record LinkSettings(
         return rule.link();
       }
     }
-    boolean asks = from.role() == Topology.Role.CLIENT || to.role() == Topology.Role.CLIENT;
+    boolean asks = from.roleName().equals(Topology.CLIENT) || to.roleName().equals(Topology.CLIENT);
     if (asks && client != null) {
       return client;
     }

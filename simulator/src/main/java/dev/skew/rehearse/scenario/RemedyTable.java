@@ -25,7 +25,7 @@ final class RemedyTable {
           "Built-in alert that triggers the command each time it starts firing. Overlapping"
               + " firings count once.");
   private static final Field<Parts, String> FAULT =
-      Field.required("fault", Scalars.text(4_096), Parts::fault, "Command to run.");
+      Field.required("fault", CommandField.COMMAND, Parts::fault, "Command to run.");
   private static final Field<Parts, Duration> AFTER =
       Field.of(
           "after",

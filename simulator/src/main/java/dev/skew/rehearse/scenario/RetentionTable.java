@@ -29,7 +29,7 @@ final class RetentionTable {
               "replicatedTransactions",
               Scalars.count(100, RetentionSettings.UNLIMITED),
               RetentionSettings::replicatedTransactions,
-              "Fully replicated transactions that a MySQL binary log keeps in memory.")
+              "Fully replicated transactions that a replication log keeps in memory.")
           .makeRecord();
 
   private RetentionTable() {}

@@ -89,7 +89,7 @@ final class TimelineTable {
           Parts::nodes,
           "Target nodes, also for host commands such as tc; same as --nodes.");
   private static final Field<Parts, String> FAULT =
-      Field.required("fault", Scalars.text(4_096), Parts::fault, "Command to run.");
+      Field.required("fault", CommandField.COMMAND, Parts::fault, "Command to run.");
   private static final Field<Parts, String> COMMENT =
       Field.of("comment", Scalars.text(1_000), Parts::comment, "Free-form note.");
   private static final Field<Parts, Boolean> BENIGN =

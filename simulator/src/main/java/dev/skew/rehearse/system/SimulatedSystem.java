@@ -1,5 +1,6 @@
 package dev.skew.rehearse.system;
 
+import dev.skew.observe.lint.MetricFacts;
 import dev.skew.observe.log.LogSource;
 import dev.skew.observe.table.TableSource;
 import dev.skew.rehearse.scene.SceneSource;
@@ -19,6 +20,7 @@ public interface SimulatedSystem
     extends SystemFactory,
         FaultProvider,
         LogSource,
+        MetricFacts,
         TableSource,
         SceneSource,
         ToolProvider,

@@ -139,7 +139,7 @@ record RoutineRuns(Experiment experiment, Map<String, Double> rates, List<Candid
   private Workload steady(Workload each) {
     return new Workload(
         each.name(),
-        each.target(),
+        each.targetName(),
         each.region(),
         each.arrival(),
         each.keys(),

@@ -184,6 +184,11 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   }
 
   @Override
+  public List<String> flagMetrics() {
+    return List.of("etcd_server_has_leader", "etcd_server_is_leader");
+  }
+
+  @Override
   public TableAgent tableAgent(SiteTables site) {
     return new RaftLogAgent();
   }

@@ -82,6 +82,11 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   }
 
   @Override
+  public List<String> flagMetrics() {
+    return List.of("mysql_up");
+  }
+
+  @Override
   public TableAgent tableAgent(SiteTables site) {
     return new ReplicationAgent(site.machines());
   }

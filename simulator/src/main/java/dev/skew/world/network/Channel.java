@@ -16,7 +16,7 @@ public enum Channel {
   RAFT_PIPELINE("raft-pipeline"),
   /** Between replicas of the quorum store: one-way connections, each dialled by its sender. */
   STORE("store"),
-  /** The log that a primary ships; the replica dials, as MySQL's replica thread does. */
+  /** The log that a primary ships; the replica dials. */
   REPLICATION("replication"),
   CLIENT_REQUEST("client-request"),
   CLIENT_REPLY("client-reply", CLIENT_REQUEST),

@@ -109,7 +109,7 @@ public final class Watching {
   private static boolean concernsAlerts(Probe probe) {
     return probe instanceof Probe.OfAlert
         || (probe instanceof Probe.OfMeasure measure
-            && measure.measure() == Measure.LONGEST_UNPAGED_OUTAGE);
+            && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE);
   }
 
   /** Warnings about the user's own files, for a run with {@code --alerts}. */

@@ -1,0 +1,13 @@
+package dev.skew.observe.lint;
+
+import dev.skew.world.plugin.Plugin;
+import java.util.List;
+
+/** What rule linting knows about the metrics of a system. */
+public interface MetricFacts extends Plugin {
+
+  /** The metrics whose only values are 0 and 1. */
+  default List<String> flagMetrics() {
+    return List.of();
+  }
+}
