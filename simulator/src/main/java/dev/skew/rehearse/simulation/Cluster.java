@@ -186,7 +186,7 @@ public final class Cluster {
   }
 
   public void tell(NodeId node, NodeActor.Command command) {
-    host(node).actor().tell(command);
+    machine(node).tell(command);
   }
 
   /** Delivers a command that is typed on the node itself, so no network fault affects it. */
@@ -400,6 +400,10 @@ public final class Cluster {
   /** The machine at an address, null at one of clients. */
   public @Nullable Host hostIfMachine(NodeId node) {
     return hosts.get(node);
+  }
+
+  public ActorRef<NodeActor.Command> machine(NodeId node) {
+    return host(node).actor();
   }
 
   private Host host(NodeId node) {
