@@ -180,7 +180,7 @@ public record Scenario(
       sections = List.copyOf(sections);
     }
 
-    /** With the retention of model 1, which had no such settings. */
+    /** With the retention of the default model. */
     public Machinery(
         ConsensusSettings consensus,
         StoreSettings store,
@@ -193,7 +193,7 @@ public record Scenario(
           clocks,
           links,
           nodes,
-          Model.UNVERSIONED.machinery().retention(),
+          Model.DEFAULT.machinery().retention(),
           List.of(consensus, store, replication, services));
     }
 
