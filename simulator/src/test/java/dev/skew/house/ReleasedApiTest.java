@@ -1,0 +1,82 @@
+package dev.skew.house;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A program compiled against the offered Java API of a release keeps working unchanged.
+ *
+ * <p>To add a release, fill {@code releases/COMMIT/api} with that release on the class path: write
+ * {@code signatures.txt} with {@link ApiListing}, compile {@code UserProgram.java} with {@code
+ * javac --release 17} into {@code program.jar}, and save the output of {@code java UserProgram
+ * scenario.yaml} as {@code output.txt}.
+ */
+class ReleasedApiTest {
+
+  static List<Path> releases() throws IOException {
+    try (Stream<Path> releases = Files.list(Path.of("src/test/resources/releases"))) {
+      return releases.filter(Files::isDirectory).map(each -> each.resolve("api")).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void everyReleasedSignatureIsStillOffered(Path api) throws IOException {
+    List<String> signatures = Files.readAllLines(api.resolve("signatures.txt"));
+
+    assertThat(signatures).hasSizeGreaterThan(1000);
+    assertThat(ApiCheck.breaks(signatures)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void aProgramCompiledAgainstTheReleasePrintsTheSame(Path api) throws Exception {
+    assertPrintsTheReleasedOutput(api, api.resolve("program.jar"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void itsSourceStillCompilesAndPrintsTheSame(Path api, @TempDir Path classes) throws Exception {
+    ByteArrayOutputStream messages = new ByteArrayOutputStream();
+    String[] arguments = {
+      "--release=17",
+      "-proc:none",
+      "--class-path=" + System.getProperty("java.class.path"),
+      "-d",
+      classes.toString(),
+      api.resolve("UserProgram.java").toString()
+    };
+
+    int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, arguments);
+
+    assertThat(status).as("javac: %s", messages.toString(UTF_8)).isZero();
+    assertPrintsTheReleasedOutput(api, classes);
+  }
+
+  private static void assertPrintsTheReleasedOutput(Path api, Path classes) throws Exception {
+    URL[] path = {classes.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(path, ReleasedApiTest.class.getClassLoader())) {
+      @SuppressWarnings("unchecked")
+      var program =
+          (Function<String, List<String>>)
+              loader.loadClass("UserProgram").getConstructor().newInstance();
+
+      assertThat(program.apply(Files.readString(api.resolve("scenario.yaml"))))
+          .containsExactlyElementsOf(Files.readAllLines(api.resolve("output.txt")));
+    }
+  }
+}
