@@ -67,18 +67,16 @@ public final class RecordingReader {
               number, header.path(RecordingFormat.VERSION).asText(), RecordingFormat.NUMBER));
     }
     if (!isText(header, RecordingFormat.VERSION) || !isNumber(header, RecordingFormat.SEED)) {
-      throw new UnreadableRecordingException(
-          "line " + lineNumber + ": the header must contain version and seed");
+      throw unreadable("the header must contain version and seed");
     }
     if (header.has(RecordingFormat.UNTIL) && !isInstant(header, RecordingFormat.UNTIL)) {
-      throw new UnreadableRecordingException(
-          "line " + lineNumber + ": until must be a virtual time in nanoseconds");
+      throw unreadable("until must be a virtual time in nanoseconds");
     }
     Model model = model(header);
     JsonNode scenario = needed("the scenario");
     if (!isText(scenario, RecordingFormat.SCENARIO_FILE)
         || !isText(scenario, RecordingFormat.SCENARIO_TEXT)) {
-      throw new UnreadableRecordingException("line " + lineNumber + ": expected the scenario");
+      throw unreadable("expected the scenario");
     }
     Optional<SourceText> profile = profile(scenario);
     List<SourceText> rules = new ArrayList<>();
@@ -114,8 +112,7 @@ public final class RecordingReader {
     List<String> names = new ArrayList<>();
     list.forEach(name -> names.add(name.isTextual() ? name.asText() : ""));
     if (names.contains("") || !(list.isArray() || list.isMissingNode())) {
-      throw new UnreadableRecordingException(
-          "line " + lineNumber + ": ignored-alerts must be a list of alert names");
+      throw unreadable("ignored-alerts must be a list of alert names");
     }
     return names;
   }
@@ -128,15 +125,13 @@ public final class RecordingReader {
     try {
       return MonitoringProfile.read(file.name(), file.text()).source();
     } catch (BadFileException e) {
-      throw new UnreadableRecordingException(
-          "line " + lineNumber + ": invalid monitoring profile: " + e.getMessage());
+      throw unreadable("invalid monitoring profile: " + e.getMessage());
     }
   }
 
   private SourceText source(JsonNode file) throws UnreadableRecordingException {
     if (!isText(file, RecordingFormat.NAME) || !isText(file, RecordingFormat.TEXT)) {
-      throw new UnreadableRecordingException(
-          "line " + lineNumber + ": an embedded file must have a name and a text");
+      throw unreadable("an embedded file must have a name and a text");
     }
     return new SourceText(
         file.path(RecordingFormat.NAME).asText(), file.path(RecordingFormat.TEXT).asText());
@@ -147,12 +142,12 @@ public final class RecordingReader {
       return Model.UNVERSIONED;
     }
     if (!isNumber(header, RecordingFormat.MODEL)) {
-      throw new UnreadableRecordingException("line " + lineNumber + ": model must be an integer");
+      throw unreadable("model must be an integer");
     }
     try {
       return Model.of(header.path(RecordingFormat.MODEL).asLong());
     } catch (IllegalArgumentException e) {
-      throw new UnreadableRecordingException("line " + lineNumber + ": " + e.getMessage());
+      throw unreadable(String.valueOf(e.getMessage()));
     }
   }
 
@@ -191,8 +186,7 @@ public final class RecordingReader {
       return false;
     }
     long atNanos = line.path(RecordingFormat.AT).asLong();
-    long lastNanos = checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).atNanos();
-    if (atNanos < lastNanos) {
+    if (atNanos < lastCheckpointNanos()) {
       return false;
     }
     checkpoints.add(
@@ -208,9 +202,7 @@ public final class RecordingReader {
     if (flaw == null) {
       return commands;
     }
-    long wholeUntilNanos =
-        checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).atNanos();
-    return commands.stream().filter(command -> command.atNanos() <= wholeUntilNanos).toList();
+    return commands.stream().filter(command -> command.atNanos() <= lastCheckpointNanos()).toList();
   }
 
   private JsonNode needed(String what) throws IOException, UnreadableRecordingException {
@@ -280,5 +272,13 @@ public final class RecordingReader {
 
   private static boolean isText(JsonNode line, String field) {
     return line.path(field).isTextual();
+  }
+
+  private long lastCheckpointNanos() {
+    return checkpoints.isEmpty() ? 0 : checkpoints.get(checkpoints.size() - 1).atNanos();
+  }
+
+  private UnreadableRecordingException unreadable(String problem) {
+    return new UnreadableRecordingException("line " + lineNumber + ": " + problem);
   }
 }

@@ -86,13 +86,6 @@ public record RuleFiles(
     }
   }
 
-  /**
-   * Writes what they find in a run as a file that promtool tests, and the shipped ones beside it.
-   */
-  void writeTest(ScrapedRun run, Path target) throws IOException {
-    writeTest(run, target, UnaryOperator.identity());
-  }
-
   /** Rules that promtool cannot load as they are get a plain copy beside the test. */
   void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn)
       throws IOException {
