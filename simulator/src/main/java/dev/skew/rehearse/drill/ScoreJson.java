@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.util.Optional;
@@ -52,11 +53,7 @@ public final class ScoreJson {
     json.writeStringField("entry", fault.entry());
     json.writeStringField("class", fault.what().label());
     json.writeStringField("command", fault.command());
-    json.writeArrayFieldStart("nodes");
-    for (String node : fault.nodes()) {
-      json.writeString(node);
-    }
-    json.writeEndArray();
+    JsonText.strings(json, "nodes", fault.nodes());
     number(json, "began", fault.beganNanos() / 1e9);
     number(
         json,

@@ -2,6 +2,7 @@ package dev.skew.rehearse.recording;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunListener;
@@ -9,6 +10,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.Optional;
 
 /**
  * Writes a recording while the run goes on, line by line, so that whatever ends the run leaves a
@@ -44,27 +46,14 @@ public final class RecordingWriter implements RunListener {
         json -> {
           json.writeStringField(RecordingFormat.SCENARIO_FILE, recording.scenarioFile());
           json.writeStringField(RecordingFormat.SCENARIO_TEXT, recording.scenarioText());
-          if (recording.profile().isPresent()) {
-            json.writeFieldName(RecordingFormat.PROFILE);
-            write(json, recording.profile().get());
-          }
-          if (recording.routing().isPresent()) {
-            json.writeFieldName(RecordingFormat.ROUTING);
-            write(json, recording.routing().get());
-          }
+          source(json, RecordingFormat.PROFILE, recording.profile());
+          source(json, RecordingFormat.ROUTING, recording.routing());
           if (!recording.rules().isEmpty()) {
-            json.writeArrayFieldStart(RecordingFormat.RULES);
-            for (SourceText file : recording.rules()) {
-              write(json, file);
-            }
-            json.writeEndArray();
+            JsonText.objects(
+                json, RecordingFormat.RULES, recording.rules(), RecordingWriter::source);
           }
           if (!recording.ignoredAlerts().isEmpty()) {
-            json.writeArrayFieldStart(RecordingFormat.IGNORED_ALERTS);
-            for (String alert : recording.ignoredAlerts()) {
-              json.writeString(alert);
-            }
-            json.writeEndArray();
+            JsonText.strings(json, RecordingFormat.IGNORED_ALERTS, recording.ignoredAlerts());
           }
         });
     recording.commands().forEach(this::command);
@@ -94,30 +83,30 @@ public final class RecordingWriter implements RunListener {
     line(json -> json.writeBooleanField(RecordingFormat.END, true));
   }
 
-  private static void write(JsonGenerator json, SourceText file) throws IOException {
-    json.writeStartObject();
-    json.writeStringField(RecordingFormat.NAME, file.name());
-    json.writeStringField(RecordingFormat.TEXT, file.text());
-    json.writeEndObject();
+  private static void source(JsonGenerator json, String field, Optional<SourceText> file)
+      throws IOException {
+    if (file.isPresent()) {
+      json.writeObjectFieldStart(field);
+      source(json, file.get());
+      json.writeEndObject();
+    }
   }
 
-  private void line(Fields fields) {
+  private static void source(JsonGenerator json, SourceText file) throws IOException {
+    json.writeStringField(RecordingFormat.NAME, file.name());
+    json.writeStringField(RecordingFormat.TEXT, file.text());
+  }
+
+  private void line(JsonText.Content fields) {
     try {
       JsonGenerator json = JSON.createGenerator(out);
       json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-      json.writeStartObject();
-      fields.writeTo(json);
-      json.writeEndObject();
+      JsonText.object(json, fields);
       json.writeRaw('\n');
       json.close();
       out.flush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @FunctionalInterface
-  private interface Fields {
-    void writeTo(JsonGenerator json) throws IOException;
   }
 }

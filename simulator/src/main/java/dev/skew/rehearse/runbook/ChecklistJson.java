@@ -2,9 +2,9 @@ package dev.skew.rehearse.runbook;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.runbook.Checklist.Item;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 
 /** Runbooks and how far people are with them, for programs. Times are virtual seconds. */
@@ -43,7 +43,7 @@ public final class ChecklistJson {
       throws IOException {
     json.writeStringField("name", runbook.name());
     json.writeStringField("symptom", runbook.symptom());
-    writeTexts(json, "alerts", runbook.alerts());
+    JsonText.strings(json, "alerts", runbook.alerts());
     json.writeBooleanField("calledFor", isCalledFor);
   }
 
@@ -52,7 +52,7 @@ public final class ChecklistJson {
     json.writeStringField("do", step.task());
     json.writeStringField("why", step.why());
     json.writeStringField("run", step.command());
-    writeTexts(json, "choose", step.choices());
+    JsonText.strings(json, "choose", step.choices());
     json.writeStringField("if", step.answer());
     json.writeStringField("state", item.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     json.writeBooleanField("ticksItself", !step.done().isEmpty());
@@ -62,14 +62,5 @@ public final class ChecklistJson {
     if (!item.problem().isEmpty()) {
       json.writeStringField("problem", item.problem());
     }
-  }
-
-  private static void writeTexts(JsonGenerator json, String field, List<String> texts)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (String each : texts) {
-      json.writeString(each);
-    }
-    json.writeEndArray();
   }
 }

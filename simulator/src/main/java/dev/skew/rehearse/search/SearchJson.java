@@ -2,6 +2,7 @@ package dev.skew.rehearse.search;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import java.io.IOException;
 import java.util.List;
@@ -17,21 +18,15 @@ public final class SearchJson {
     json.writeStringField("scenario", result.scenario());
     json.writeNumberField("runs", result.runs());
     json.writeNumberField("broken", result.broken());
-    strings(json, "noise", result.noise());
+    JsonText.strings(json, "noise", result.noise());
     silent(json, "blind", result.blind());
     if (!result.warnings().isEmpty()) {
-      strings(json, "warnings", result.warnings());
+      JsonText.strings(json, "warnings", result.warnings());
     }
     if (!result.failure().isEmpty()) {
       json.writeStringField("failure", result.failure());
     }
-    json.writeArrayFieldStart("findings");
-    for (Finding each : result.findings()) {
-      json.writeStartObject();
-      finding(json, each);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    JsonText.objects(json, "findings", result.findings(), SearchJson::finding);
     tried(json, result);
   }
 
@@ -51,7 +46,7 @@ public final class SearchJson {
     json.writeArrayFieldStart("pairs");
     for (TriedPair each : result.pairs()) {
       json.writeStartObject();
-      strings(json, "faults", List.of(each.one(), each.other()));
+      JsonText.strings(json, "faults", List.of(each.one(), each.other()));
       json.writeNumberField("runs", each.runs());
       json.writeNumberField("breaches", each.breaches());
       json.writeEndObject();
@@ -62,8 +57,8 @@ public final class SearchJson {
   private static void finding(JsonGenerator json, Finding finding) throws IOException {
     json.writeStringField("name", finding.name());
     json.writeStringField("promise", finding.breach().what());
-    strings(json, "kinds", finding.kinds());
-    strings(json, "faults", finding.faults());
+    JsonText.strings(json, "kinds", finding.kinds());
+    JsonText.strings(json, "faults", finding.faults());
     json.writeBooleanField("smallest", finding.isSmallest());
     json.writeNumberField("runs", finding.runs());
     json.writeNumberField("firstRun", finding.firstRun());
@@ -90,15 +85,6 @@ public final class SearchJson {
       json.writeStringField("cause", each.cause().name().toLowerCase(Locale.ROOT));
       json.writeStringField("reason", each.reason());
       json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private static void strings(JsonGenerator json, String field, List<String> texts)
-      throws IOException {
-    json.writeArrayFieldStart(field);
-    for (String each : texts) {
-      json.writeString(each);
     }
     json.writeEndArray();
   }

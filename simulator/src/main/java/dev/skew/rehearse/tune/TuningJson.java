@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
@@ -46,11 +47,7 @@ public final class TuningJson {
       json.writeStringField(each.getKey().label(), each.getValue());
     }
     json.writeEndObject();
-    json.writeArrayFieldStart("rules");
-    for (OfRule rule : tuning.rules()) {
-      rule(rule);
-    }
-    json.writeEndArray();
+    JsonText.objects(json, "rules", tuning.rules(), (out, rule) -> rule(rule));
     json.writeObjectFieldStart("additions");
     for (Map.Entry<NamedFault, Addition> each : tuning.additions().entrySet()) {
       json.writeObjectFieldStart(each.getKey().label());
@@ -71,7 +68,7 @@ public final class TuningJson {
     json.writeEndObject();
     mistakes(tuning.mistakes());
     baseline(tuning.baseline());
-    strings(json, "notes", tuning.notes());
+    JsonText.strings(json, "notes", tuning.notes());
     score("paged", tuning.paged());
     score("told", tuning.told());
     json.writeObjectFieldStart("receivers");
@@ -94,13 +91,6 @@ public final class TuningJson {
     }
     json.writeEndObject();
     json.writeEndObject();
-  }
-
-  /** Writes an array of strings. */
-  public static void strings(JsonGenerator json, String field, List<String> values)
-      throws IOException {
-    json.writeFieldName(field);
-    json.writeArray(values.toArray(String[]::new), 0, values.size());
   }
 
   private void baseline(List<Tuning.Routine> events) throws IOException {
@@ -151,7 +141,7 @@ public final class TuningJson {
       json.writeStringField("fault", each.fault().map(NamedFault::label).orElse(null));
       number("fromSeconds", each.fromMillis() / 1000.0);
       number("untilSeconds", each.untilMillis() / 1000.0);
-      strings(json, "alarms", each.alarms());
+      JsonText.strings(json, "alarms", each.alarms());
       json.writeStringField("scenario", each.trial().scenario().name());
       json.writeStringField("event", each.event().orElse(null));
       json.writeEndObject();
@@ -160,13 +150,12 @@ public final class TuningJson {
   }
 
   private void rule(OfRule rule) throws IOException {
-    json.writeStartObject();
     json.writeStringField("name", rule.name());
     setting(rule.rule());
     score("score", rule.score());
     json.writeBooleanField("heartbeat", rule.isHeartbeat());
-    strings(json, "notes", rule.notes());
-    strings(json, "undelivered", Figures.undelivered(rule));
+    JsonText.strings(json, "notes", rule.notes());
+    JsonText.strings(json, "undelivered", Figures.undelivered(rule));
     bounds(rule.bounds());
     if (rule.silence().isPresent()) {
       json.writeObjectFieldStart("silence");
@@ -185,7 +174,6 @@ public final class TuningJson {
       bounds(advice.bounds());
       json.writeEndObject();
     }
-    json.writeEndObject();
   }
 
   private void settings(String field, Choice choice, List<Tried> settings) throws IOException {

@@ -1,12 +1,10 @@
 package dev.skew.serve.http;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.AlertOutbox.Entry;
 import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.Firing;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -108,19 +106,10 @@ final class AlertmanagerPush implements AlertSink {
       labels.put("exported_" + SANDBOX, own);
     }
     return json -> {
-      writeMap(json, "labels", labels);
-      writeMap(json, "annotations", entry.alert().annotations());
+      JsonText.strings(json, "labels", labels);
+      JsonText.strings(json, "annotations", entry.alert().annotations());
       json.writeStringField("startsAt", entry.alert().startsAt().toString());
       json.writeStringField("endsAt", entry.endsAt().toString());
     };
-  }
-
-  private static void writeMap(JsonGenerator json, String field, Map<String, String> map)
-      throws IOException {
-    json.writeObjectFieldStart(field);
-    for (Map.Entry<String, String> each : map.entrySet()) {
-      json.writeStringField(each.getKey(), each.getValue());
-    }
-    json.writeEndObject();
   }
 }

@@ -32,15 +32,12 @@ final class RuleEndpoints {
   }
 
   ApiResult alerts() {
-    List<RuleStatus> rules = monitoring.rules();
+    List<RuleStatus.Alert> alerts =
+        monitoring.rules().stream().flatMap(rule -> rule.alerts().stream()).toList();
     return ApiResult.of(
         json -> {
           json.writeStartObject();
-          json.writeArrayFieldStart("alerts");
-          for (RuleStatus rule : rules) {
-            writeAlerts(rule, json);
-          }
-          json.writeEndArray();
+          writeAlerts(alerts, json);
           json.writeEndObject();
         });
   }
@@ -105,11 +102,7 @@ final class RuleEndpoints {
     Json.writeUnlessEmpty("infos", remarks.on(status), json);
     if (status.rule() instanceof Rule.Alerting alerting) {
       writeAlerting(alerting, status, json);
-      json.writeArrayFieldStart("alerts");
-      if (withAlerts) {
-        writeAlerts(status, json);
-      }
-      json.writeEndArray();
+      writeAlerts(withAlerts ? status.alerts() : List.of(), json);
     } else if (status.rule() instanceof Rule.Recording recording) {
       json.writeStringField("type", "recording");
       JsonText.strings(json, "labels", recording.labels().toMap());
@@ -148,8 +141,9 @@ final class RuleEndpoints {
     json.writeStringField("lastEvaluation", dates.of(status.evaluatedAtMillis()));
   }
 
-  private void writeAlerts(RuleStatus rule, JsonGenerator json) throws IOException {
-    for (RuleStatus.Alert each : rule.alerts()) {
+  private void writeAlerts(List<RuleStatus.Alert> alerts, JsonGenerator json) throws IOException {
+    json.writeArrayFieldStart("alerts");
+    for (RuleStatus.Alert each : alerts) {
       json.writeStartObject();
       JsonText.strings(json, "labels", each.labels().toMap());
       JsonText.strings(json, "annotations", each.annotations());
@@ -158,5 +152,6 @@ final class RuleEndpoints {
       json.writeStringField("value", FloatText.exponential(each.value()));
       json.writeEndObject();
     }
+    json.writeEndArray();
   }
 }

@@ -33,18 +33,14 @@ final class TargetEndpoints {
     return ApiResult.of(
         json -> {
           json.writeStartObject();
-          json.writeArrayFieldStart("activeTargets");
-          for (TargetStatus each : targets) {
-            write(each, json);
-          }
-          json.writeEndArray();
+          JsonText.objects(json, "activeTargets", targets, this::write);
           json.writeArrayFieldStart("droppedTargets");
           json.writeEndArray();
           json.writeEndObject();
         });
   }
 
-  private void write(TargetStatus target, JsonGenerator json) throws IOException {
+  private void write(JsonGenerator json, TargetStatus target) throws IOException {
     TargetConfig settings = target.config();
     String interval = Durations.format(settings.intervalNanos() / NANOS_PER_MILLI);
     String timeout = Durations.format(settings.timeoutNanos() / NANOS_PER_MILLI);
@@ -57,7 +53,6 @@ final class TargetEndpoints {
     discovered.put("__scheme__", "http");
     discovered.put("__scrape_interval__", interval);
     discovered.put("__scrape_timeout__", timeout);
-    json.writeStartObject();
     JsonText.strings(json, "discoveredLabels", discovered);
     JsonText.strings(json, "labels", target.labels().toMap());
     json.writeStringField("scrapePool", target.labels().get("job"));
@@ -66,7 +61,6 @@ final class TargetEndpoints {
     writeLastScrape(target.lastScrape(), address, url, json);
     json.writeStringField("scrapeInterval", interval);
     json.writeStringField("scrapeTimeout", timeout);
-    json.writeEndObject();
   }
 
   private void writeLastScrape(

@@ -49,11 +49,8 @@ public final class AlertJson {
       instant(json, "at", alerts, OptionalLong.of(page.atMillis()));
       json.writeStringField("receiver", page.receiver());
       json.writeStringField("status", page.isFiring() ? "firing" : "resolved");
-      json.writeArrayFieldStart("alerts");
-      for (Page.Alert alert : page.alerts()) {
-        json.writeString(alert.labels().toString());
-      }
-      json.writeEndArray();
+      JsonText.strings(
+          json, "alerts", page.alerts().stream().map(alert -> alert.labels().toString()).toList());
       json.writeEndObject();
     }
     json.writeEndArray();

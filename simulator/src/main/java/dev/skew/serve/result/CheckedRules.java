@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.SkippedRule;
@@ -162,11 +163,7 @@ public final class CheckedRules {
       RuleCoverage result = coverage.of(alert);
       startAlert(json, alert, result.reason(all.skipped()));
       json.writeBooleanField("testable", result.isTestable());
-      json.writeArrayFieldStart("unmatched");
-      for (Gap gap : result.gaps()) {
-        write(json, gap);
-      }
-      json.writeEndArray();
+      JsonText.objects(json, "unmatched", result.gaps(), CheckedRules::gap);
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -189,14 +186,11 @@ public final class CheckedRules {
     }
   }
 
-  private static void write(JsonGenerator json, Gap gap) throws IOException {
-    json.writeStartObject();
+  private static void gap(JsonGenerator json, Gap gap) throws IOException {
     json.writeStringField("selector", gap.selector());
     json.writeStringField("cause", gap.cause().label());
     json.writeStringField("detail", gap.detail());
-    json.writeFieldName("via");
-    json.writeArray(gap.via().toArray(String[]::new), 0, gap.via().size());
-    json.writeEndObject();
+    JsonText.strings(json, "via", gap.via());
   }
 
   /** Writes the fields for a routing file. */

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.alert;
 
+import static dev.skew.kernel.text.JsonText.objects;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.observe.alert.SkippedRule;
@@ -24,11 +26,7 @@ import java.util.Optional;
 final class BacktestJson {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final JsonGenerator json;
-
-  private BacktestJson(JsonGenerator json) {
-    this.json = json;
-  }
+  private BacktestJson() {}
 
   static void write(
       Backtest backtest,
@@ -40,14 +38,14 @@ final class BacktestJson {
         JSON.createGenerator(out)
             .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
             .useDefaultPrettyPrinter()) {
-      BacktestJson writer = new BacktestJson(json);
+
       json.writeStartObject();
-      writer.history(backtest.history());
+      history(json, backtest.history());
       json.writeObjectField("storedRecordingRules", backtest.storedRecordings());
       json.writeObjectField("skippedRules", skipped);
-      writer.objects("rules", backtest.results(), writer::rule);
+      objects(json, "rules", backtest.results(), BacktestJson::rule);
       if (delivery.isPresent()) {
-        writer.objects("notifications", delivery.get().notifications(), writer::notification);
+        objects(json, "notifications", delivery.get().notifications(), BacktestJson::notification);
         json.writeObjectField("undelivered", delivery.get().undelivered());
       }
       json.writeEndObject();
@@ -55,32 +53,40 @@ final class BacktestJson {
     out.println();
   }
 
-  private void history(History history) throws IOException {
+  private static void history(JsonGenerator json, History history) throws IOException {
     json.writeStringField("source", history.source());
-    range(history.range());
+    range(json, history.range());
     json.writeNumberField("promqlMode", history.settings().mode() == Mode.V2 ? 2 : 3);
-    objects("gaps", history.gaps().intersect(history.range()).list(), this::range);
-    objects("incomplete", history.incomplete().intersect(history.range()).list(), this::range);
-    objects("excluded", history.excluded().intersect(history.range()).list(), this::range);
+    objects(json, "gaps", history.gaps().intersect(history.range()).list(), BacktestJson::range);
+    objects(
+        json,
+        "incomplete",
+        history.incomplete().intersect(history.range()).list(),
+        BacktestJson::range);
+    objects(
+        json,
+        "excluded",
+        history.excluded().intersect(history.range()).list(),
+        BacktestJson::range);
     json.writeObjectField("warnings", history.warnings());
   }
 
-  private void rule(RuleResult result) throws IOException {
+  private static void rule(JsonGenerator json, RuleResult result) throws IOException {
     json.writeStringField("name", result.rule().name());
     json.writeStringField("file", result.group().file());
     json.writeStringField("group", result.group().name());
     json.writeStringField("expr", PromqlEngine.format(result.rule().expression()));
     json.writeStringField("status", keyword(result.status()));
     json.writeObjectField("reasons", result.reasons());
-    seconds("intervalSeconds", result.group().intervalMillis());
-    seconds("testedSeconds", result.tested().millis());
-    seconds("firingSeconds", result.firingTimes().millis());
-    objects("firings", result.firings(), this::firing);
+    seconds(json, "intervalSeconds", result.group().intervalMillis());
+    seconds(json, "testedSeconds", result.tested().millis());
+    seconds(json, "firingSeconds", result.firingTimes().millis());
+    objects(json, "firings", result.firings(), BacktestJson::firing);
   }
 
-  private void firing(Firing firing) throws IOException {
+  private static void firing(JsonGenerator json, Firing firing) throws IOException {
     json.writeObjectField("labels", firing.labels().toMap());
-    range(firing.range());
+    range(json, firing.range());
     json.writeBooleanField("alreadyFiring", firing.wasAlreadyFiring());
     json.writeStringField("end", keyword(firing.end()));
     json.writeBooleanField("excluded", firing.isExcluded());
@@ -88,43 +94,30 @@ final class BacktestJson {
     json.writeObjectField("annotations", firing.annotations());
   }
 
-  private void notification(Page page) throws IOException {
+  private static void notification(JsonGenerator json, Page page) throws IOException {
     json.writeStringField("at", Instant.ofEpochMilli(page.atMillis()).toString());
     json.writeStringField("receiver", page.receiver());
     json.writeStringField("status", page.isFiring() ? "firing" : "resolved");
     objects(
+        json,
         "alerts",
         page.alerts(),
-        alert -> {
-          json.writeObjectField("labels", alert.labels().toMap());
-          json.writeStringField("status", alert.isFiring() ? "firing" : "resolved");
+        (fields, alert) -> {
+          fields.writeObjectField("labels", alert.labels().toMap());
+          fields.writeStringField("status", alert.isFiring() ? "firing" : "resolved");
         });
   }
 
-  private void range(TimeRange range) throws IOException {
+  private static void range(JsonGenerator json, TimeRange range) throws IOException {
     json.writeStringField("from", Instant.ofEpochMilli(range.fromMillis()).toString());
     json.writeStringField("to", Instant.ofEpochMilli(range.toMillis()).toString());
   }
 
-  private void seconds(String name, long millis) throws IOException {
+  private static void seconds(JsonGenerator json, String name, long millis) throws IOException {
     json.writeNumberField(name, JsonNumbers.number(millis / 1000.0));
   }
 
   private static String keyword(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  private <T> void objects(String name, List<T> items, Fields<T> fields) throws IOException {
-    json.writeArrayFieldStart(name);
-    for (T item : items) {
-      json.writeStartObject();
-      fields.write(item);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private interface Fields<T> {
-    void write(T item) throws IOException;
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.scenario;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.LintContext;
@@ -207,11 +208,7 @@ public final class CheckCommand implements Callable<Integer> {
   private static void write(JsonGenerator json, CheckedFile checked, CheckedRules set)
       throws IOException {
     json.writeStringField("file", checked.file().toString());
-    json.writeArrayFieldStart("problems");
-    for (String problem : checked.problems()) {
-      json.writeString(problem);
-    }
-    json.writeEndArray();
+    JsonText.strings(json, "problems", checked.problems());
     json.writeArrayFieldStart("findings");
     for (Finding finding : checked.findings()) {
       json.writeStartObject();
@@ -225,8 +222,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
     json.writeEndArray();
     if (!checked.notes().isEmpty()) {
-      json.writeFieldName("notes");
-      json.writeArray(checked.notes().toArray(String[]::new), 0, checked.notes().size());
+      JsonText.strings(json, "notes", checked.notes());
     }
     if (checked.rules().isPresent()) {
       set.writeCoverage(json, checked.rules().get());
