@@ -10,11 +10,9 @@ import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.Act;
-import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.ForkRunner;
-import dev.skew.rehearse.whatif.Future;
 import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.JsonNumbers;
@@ -234,18 +232,7 @@ final class ForkEndpoints {
 
   private static void comparison(JsonGenerator json, RunComparison comparison) throws IOException {
     json.writeObjectFieldStart("comparison");
-    ComparisonJson.write(json, comparison);
-    json.writeObjectFieldStart("base");
-    future(json, comparison.base());
+    RunJson.comparison(json, comparison);
     json.writeEndObject();
-    json.writeObjectFieldStart("forked");
-    future(json, comparison.forked());
-    json.writeEndObject();
-    json.writeEndObject();
-  }
-
-  private static void future(JsonGenerator json, Future future) throws IOException {
-    RunJson.write(json, future.report(), future.alerts());
-    RunJson.timeline(json, future.report());
   }
 }

@@ -3,10 +3,8 @@ package dev.skew.serve.http;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -14,7 +12,6 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
 import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.sandbox.MonitoringSetup;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -61,7 +58,7 @@ final class RuleFileEndpoints {
     CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile);
     return Bodies.json(
         json -> {
-          findings(
+          CheckedRules.writeFindings(
               json,
               RuleLint.findings(
                   setup.rules(), ReferenceSeries.lintContext(setup.rules().groups(), profile)));
@@ -71,17 +68,5 @@ final class RuleFileEndpoints {
             checked.writeDelivery(json, setup.routing().get(), System.currentTimeMillis());
           }
         });
-  }
-
-  private static void findings(JsonGenerator json, List<Finding> findings) throws IOException {
-    json.writeArrayFieldStart("findings");
-    for (Finding each : findings) {
-      json.writeStartObject();
-      json.writeStringField("check", each.check());
-      json.writeStringField("problem", each.problem().toString());
-      json.writeStringField("better", each.better());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
   }
 }

@@ -6,6 +6,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.lint.DeliveryCheck;
+import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
@@ -214,5 +215,17 @@ public final class CheckedRules {
     json.writeStringField("alert", alert.name());
     json.writeStringField("severity", severity(alert));
     json.writeStringField("reason", reason);
+  }
+
+  public static void writeFindings(JsonGenerator json, List<Finding> findings) throws IOException {
+    json.writeArrayFieldStart("findings");
+    for (Finding each : findings) {
+      json.writeStartObject();
+      json.writeStringField("check", each.check());
+      json.writeStringField("problem", each.problem().toString());
+      json.writeStringField("better", each.better());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 }

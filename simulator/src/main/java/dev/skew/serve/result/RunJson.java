@@ -8,6 +8,9 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.rehearse.whatif.ComparisonJson;
+import dev.skew.rehearse.whatif.Future;
+import dev.skew.rehearse.whatif.RunComparison;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -98,5 +101,19 @@ public final class RunJson {
     json.writeNumberField("at", JsonNumbers.seconds(violation.atNanos()));
     json.writeStringField("invariant", violation.invariant());
     json.writeStringField("detail", violation.detail());
+  }
+
+  /** Writes the differences between a baseline and its branch, and both runs. */
+  public static void comparison(JsonGenerator json, RunComparison comparison) throws IOException {
+    ComparisonJson.write(json, comparison);
+    future(json, "base", comparison.base());
+    future(json, "forked", comparison.forked());
+  }
+
+  private static void future(JsonGenerator json, String field, Future future) throws IOException {
+    json.writeObjectFieldStart(field);
+    write(json, future.report(), future.alerts());
+    timeline(json, future.report());
+    json.writeEndObject();
   }
 }

@@ -4,7 +4,6 @@ import static dev.skew.kernel.text.JsonText.objects;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.monitor.ProfileProposal;
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -20,7 +19,7 @@ final class TuneReportJson {
 
   static void write(JsonGenerator json, TuneReport report) throws IOException {
     json.writeStringField("file", report.file());
-    objects(json, "findings", report.findings(), TuneReportJson::finding);
+    CheckedRules.writeFindings(json, report.findings());
     TuningJson.write(json, report.tuning());
     objects(json, "required", report.judged(), TuneReportJson::requirement);
     objects(json, "matrix", report.matrix(), TuneReportJson::row);
@@ -36,12 +35,6 @@ final class TuneReportJson {
       json.writeNumberField("testable", proposal.testable());
       json.writeEndObject();
     }
-  }
-
-  private static void finding(JsonGenerator json, Finding finding) throws IOException {
-    json.writeStringField("check", finding.check());
-    json.writeStringField("problem", finding.problem().toString());
-    json.writeStringField("better", finding.better());
   }
 
   private static void requirement(JsonGenerator json, Requirement.Judged result)

@@ -1,17 +1,14 @@
 package dev.skew.serve.cli.run;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.ForkRunner;
-import dev.skew.rehearse.whatif.Future;
 import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
@@ -28,7 +25,6 @@ import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.result.RunJson;
 import dev.skew.world.fault.Quantities;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,7 +102,7 @@ public final class ForkCommand implements Callable<Integer> {
     RunComparison comparison = compare(input, alerting);
     boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
-      new JsonResults(console.out(), "").line(json -> json(json, comparison));
+      new JsonResults(console.out(), "").line(json -> RunJson.comparison(json, comparison));
     } else {
       new ForkText(console).write(comparison);
     }
@@ -158,21 +154,6 @@ public final class ForkCommand implements Callable<Integer> {
         .printf(
             "the branch is paused at %s in sandbox %s; trainer token: %s%n",
             at, made.path("id").asText(), made.path("tokens").path("trainer").asText());
-  }
-
-  private static void json(JsonGenerator json, RunComparison comparison) throws IOException {
-    ComparisonJson.write(json, comparison);
-    json.writeObjectFieldStart("base");
-    future(json, comparison.base());
-    json.writeEndObject();
-    json.writeObjectFieldStart("forked");
-    future(json, comparison.forked());
-    json.writeEndObject();
-  }
-
-  private static void future(JsonGenerator json, Future future) throws IOException {
-    RunJson.write(json, future.report(), future.alerts());
-    RunJson.timeline(json, future.report());
   }
 
   private RunComparison compare(InputRun input, AlertingConfig alerting) throws BadInputException {
