@@ -89,8 +89,7 @@ public final class BacktestCommand implements Callable<Integer> {
     }
     Optional<Routing> routing =
         routingFile == null ? Optional.empty() : Optional.of(RuleFiles.routing(routingFile));
-    routing.ifPresent(
-        each -> each.notes().forEach(note -> console.err().println("warning: " + note)));
+    routing.ifPresent(each -> each.notes().forEach(console::warn));
     EvaluationSettings settings = settings();
     RuleFiles files =
         RuleFiles.read(

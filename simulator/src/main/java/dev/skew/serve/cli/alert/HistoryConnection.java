@@ -105,7 +105,6 @@ final class HistoryConnection {
           console
               .err()
               .println(endpoint + ": " + reason + "; retrying in " + Durations.format(millis));
-          console.err().flush();
           TimeUnit.MILLISECONDS.sleep(millis);
         });
   }

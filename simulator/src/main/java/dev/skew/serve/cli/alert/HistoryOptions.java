@@ -100,10 +100,8 @@ final class HistoryOptions {
         throw new BadInputException(String.valueOf(e.getMessage()));
       }
       if (mode == null && server.mode().isEmpty()) {
-        console
-            .err()
-            .println(
-                "note: the server reports no Prometheus version; assuming 3 (set it with --profile)");
+        console.note(
+            "the server reports no Prometheus version; assuming 3 (set it with --profile)");
       }
     }
     EvaluationSettings defaults = EvaluationSettings.DEFAULT;
@@ -157,10 +155,10 @@ final class HistoryOptions {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
     console.clearLive();
-    history.warnings().forEach(warning -> console.err().println("warning: " + warning));
+    history.warnings().forEach(console::warn);
     for (TimeRange each : history.excluded().list()) {
       if (TimeRanges.of(each).intersect(history.range()).isEmpty()) {
-        console.err().println("note: the excluded window " + each + " is outside the range");
+        console.note("the excluded window " + each + " is outside the range");
       }
     }
     return history;

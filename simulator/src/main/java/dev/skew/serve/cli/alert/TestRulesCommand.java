@@ -70,7 +70,6 @@ public final class TestRulesCommand implements Callable<Integer> {
       failures += report.failures().size();
     }
     console.out().println(Words.count(checks, "check") + ", " + Words.count(failures, "failure"));
-    console.out().flush();
     return failures == 0 ? ExitCode.MET : ExitCode.FAILED;
   }
 

@@ -182,7 +182,7 @@ public final class TuneCommand implements Callable<Integer> {
     TuneScenarios.Selection selection = scenarios.read(services, console);
     RuleFiles files = read(rules, selection);
     Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
-    routes.notes().forEach(note -> console.err().println("note: " + note));
+    routes.notes().forEach(console::note);
     RuleBook book = book(files, routes);
     Optional<RuleBook> old =
         against.isEmpty() ? Optional.empty() : Optional.of(book(read(against, selection), routes));

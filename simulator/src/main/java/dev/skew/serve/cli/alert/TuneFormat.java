@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.result.JunitResults;
 import dev.skew.serve.result.TuneReport;
 import java.io.ByteArrayOutputStream;
@@ -20,11 +19,10 @@ enum TuneFormat {
   void write(TuneReport report, boolean isDetailed, Console console) {
     switch (this) {
       case TEXT -> new TuneText(console).write(report, isDetailed);
-      case JSON -> new JsonResults(console.out(), "").line(report::writeTo);
+      case JSON -> console.printJson(report::writeTo);
       case HTML -> console.out().print(report.html());
       case JUNIT -> junit(report, isDetailed, console);
     }
-    console.out().flush();
   }
 
   /** Checks are test cases, untested rules are skipped cases, and the text report is the output. */

@@ -71,7 +71,6 @@ final class TuneRunner {
     if (!console.isLive() && now - loggedNanos >= LOG_INTERVAL_NANOS) {
       loggedNanos = now;
       console.err().println(progress.text());
-      console.err().flush();
     }
   }
 }

@@ -13,7 +13,6 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -74,7 +73,7 @@ public final class DebtCommand implements Callable<Integer> {
     }
     Ledger ledger = ledger();
     if (format.isJson()) {
-      new JsonResults(console.out(), "").line(json -> LedgerJson.write(json, ledger));
+      console.printJson(json -> LedgerJson.write(json, ledger));
     } else {
       new DebtText(console).write(ledger);
     }

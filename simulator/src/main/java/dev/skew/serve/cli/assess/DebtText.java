@@ -48,7 +48,6 @@ final class DebtText {
         "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
             + " %d seeds.%n",
         console.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
-    out.flush();
   }
 
   private void both(Ledger ledger, String what, Function<Account, String> figure) {

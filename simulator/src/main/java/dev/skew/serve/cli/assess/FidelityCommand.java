@@ -83,7 +83,6 @@ public final class FidelityCommand implements Callable<Integer> {
 
     String answer = format.isJson() ? report.toJson() : report.toText();
     console.out().println(answer.strip());
-    console.out().flush();
     return report.passes() ? ExitCode.MET : ExitCode.FAILED;
   }
 

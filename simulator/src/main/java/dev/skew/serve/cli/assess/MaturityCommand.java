@@ -4,19 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.maturity.Answers;
 import dev.skew.rehearse.maturity.Maturity;
 import dev.skew.rehearse.maturity.MaturityJson;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.server.RemoteOptions;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -64,7 +61,6 @@ public final class MaturityCommand implements Callable<Integer> {
     } else {
       new MaturityText(console).write(score);
     }
-    console.out().flush();
     return ExitCode.MET;
   }
 
@@ -87,11 +83,10 @@ public final class MaturityCommand implements Callable<Integer> {
 
   /** As a server would answer. */
   private static JsonNode json(Maturity maturity) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    new JsonResults(new PrintStream(out, false, StandardCharsets.UTF_8), "")
-        .line(json -> MaturityJson.write(json, maturity));
+
     try {
-      return new ObjectMapper().readTree(out.toString(StandardCharsets.UTF_8));
+      return new ObjectMapper()
+          .readTree(JsonText.object(json -> MaturityJson.write(json, maturity)));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);
     }

@@ -1,10 +1,11 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.kernel.text.JsonText;
 import java.io.InputStream;
 import java.io.PrintStream;
 
 /**
- * Where answers, and words about them, go.
+ * Where answers, and words about them, go. Both output streams are unbuffered.
  *
  * @param in what is typed, or piped in
  * @param out answers
@@ -36,6 +37,19 @@ public record Console(
   /** Takes the live line away before something else is written. */
   public void clearLive() {
     live("");
+  }
+
+  /** Prints a JSON object on one line. */
+  public void printJson(JsonText.Content fields) {
+    JsonResults.print(out, json -> JsonText.object(json, fields));
+  }
+
+  public void note(Object message) {
+    err.println("note: " + message);
+  }
+
+  public void warn(Object message) {
+    err.println("warning: " + message);
   }
 
   public boolean isTerminal() {

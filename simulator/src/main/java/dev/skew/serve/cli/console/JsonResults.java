@@ -3,6 +3,7 @@ package dev.skew.serve.cli.console;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.Results;
@@ -87,25 +88,18 @@ public final class JsonResults implements Results {
         });
   }
 
-  /** Writes one object on one line. */
-  public void line(Fields fields) {
-    try {
-      JsonGenerator json = JSON.createGenerator(out);
+  private void line(JsonText.Content fields) {
+    print(out, json -> JsonText.object(json, fields));
+  }
+
+  /** Prints a document on one line. */
+  public static void print(PrintStream out, JsonText.Content document) {
+    try (JsonGenerator json = JSON.createGenerator(out)) {
       json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-      json.writeStartObject();
-      fields.writeTo(json);
-      json.writeEndObject();
+      document.writeTo(json);
       json.writeRaw('\n');
-      json.close();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    out.flush();
-  }
-
-  /** The fields of one object. */
-  @FunctionalInterface
-  public interface Fields {
-    void writeTo(JsonGenerator json) throws IOException;
   }
 }

@@ -58,7 +58,6 @@ public final class TextResults implements Results {
     measures(ReportText.measures(report));
     criteria(report.criteria());
     verdict(run);
-    out.flush();
   }
 
   @Override
@@ -68,7 +67,6 @@ public final class TextResults implements Results {
     out.printf(
         "seed %-6d %s  trace hash %s%s%n",
         report.seed(), verdictWord(report), report.traceHash(), ReportText.reasons(report));
-    out.flush();
   }
 
   @Override
@@ -118,7 +116,6 @@ public final class TextResults implements Results {
                 out.printf(
                     "The smallest failing seed is %d. To reproduce it:%n  %s %d%n",
                     seed, replayCommand, seed));
-    out.flush();
   }
 
   private void timeline(List<TimelineEntry> timeline) {

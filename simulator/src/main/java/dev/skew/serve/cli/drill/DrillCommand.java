@@ -19,7 +19,6 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -133,23 +132,20 @@ public final class DrillCommand implements Callable<Integer> {
     Report report = drill.report();
     Score score = drill.score();
     if (format.isJson()) {
-      new JsonResults(console.out(), "")
-          .line(
-              json -> {
-                json.writeStringField("scenario", report.scenario());
-                json.writeNumberField("seed", report.seed());
-                json.writeStringField("traceHash", report.traceHash());
-                ScoreJson.write(json, score);
-              });
+      console.printJson(
+          json -> {
+            json.writeStringField("scenario", report.scenario());
+            json.writeNumberField("seed", report.seed());
+            json.writeStringField("traceHash", report.traceHash());
+            ScoreJson.write(json, score);
+          });
     } else {
       new DrillText(console).write(drill, score);
     }
     if (reviewFile != null) {
       write(drill, alerting, reviewFile);
     } else if (options.customizesAlerting(input)) {
-      console
-          .err()
-          .println("note: alerts and notifications are listed in the debrief; add --report FILE");
+      console.note("alerts and notifications are listed in the debrief; add --report FILE");
     }
     return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
   }

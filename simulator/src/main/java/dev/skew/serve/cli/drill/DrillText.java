@@ -58,7 +58,6 @@ final class DrillText {
     out.println(painted(score.medal(), score.medal().label()));
     out.printf(
         "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());
-    out.flush();
   }
 
   /** Who wrote a script wants to know which of its lines did nothing. */

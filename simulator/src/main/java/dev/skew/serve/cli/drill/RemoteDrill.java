@@ -84,7 +84,6 @@ final class RemoteDrill {
     out.println("  skew chaos " + trainer + " node pause --nodes 1");
     out.println("  skew drill " + trainer);
     out.println("  skew drill --report drill.html " + trainer);
-    out.flush();
     return ExitCode.MET;
   }
 
@@ -108,7 +107,6 @@ final class RemoteDrill {
       return score(console, isJson, sandbox, report);
     }
     console.out().println(isJson ? answer : told);
-    console.out().flush();
     return ExitCode.MET;
   }
 
@@ -124,7 +122,6 @@ final class RemoteDrill {
     if (report != null) {
       write(sandbox, report);
     }
-    console.out().flush();
     return score.path("medal").asText().equals("fail") ? ExitCode.FAILED : ExitCode.MET;
   }
 

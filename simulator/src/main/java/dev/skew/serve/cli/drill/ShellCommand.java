@@ -196,16 +196,13 @@ public final class ShellCommand implements Callable<Integer> {
   private void prompt(String text) {
     if (console.isTyped()) {
       console.err().print(text);
-      console.err().flush();
     }
   }
 
   private int answer(Keyboard keyboard, String typed) {
     ShellAnswer answer = keyboard.type(typed);
     console.err().print(answer.err());
-    console.err().flush();
     console.out().print(answer.out());
-    console.out().flush();
     return answer.exitCode();
   }
 }

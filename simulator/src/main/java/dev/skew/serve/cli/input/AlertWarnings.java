@@ -44,8 +44,7 @@ public final class AlertWarnings implements RunListener {
         .filter(AlertDelivery::isBlocked)
         .forEach(each -> warnings.add(each.message()));
     warnings.addAll(audit.routingWarnings());
-    warnings.forEach(warning -> console.err().println("warning: " + warning));
-    console.err().flush();
+    warnings.forEach(console::warn);
   }
 
   private List<String> ofRules(AlertAudit audit) {

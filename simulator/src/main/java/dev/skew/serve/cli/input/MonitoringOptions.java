@@ -66,7 +66,7 @@ public final class MonitoringOptions {
     if (!rules.isEmpty() && !scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
       RuleLint.splitAggregations(
               files.groups(), ReferenceSeries.lintContext(files.groups(), scenario.monitoring()))
-          .forEach(finding -> console.err().println("warning: " + finding));
+          .forEach(console::warn);
     }
     return files;
   }
@@ -101,7 +101,7 @@ public final class MonitoringOptions {
       throw new BadInputException("--rules: the files contain no usable rules; see skew check");
     }
     Optional<Routing> routes = parseRouting(routingFile().or(input::routing));
-    routes.ifPresent(each -> each.notes().forEach(note -> console.err().println("note: " + note)));
+    routes.ifPresent(each -> each.notes().forEach(console::note));
     return new AlertingConfig(
         all.groups(), all.skipped(), routes, Set.copyOf(input.ignoredAlerts()));
   }

@@ -47,8 +47,7 @@ public final class ProfileOption {
   public Scenario apply(Scenario scenario, Console console) throws BadInputException {
     Scenario result = isGiven() ? scenario.withMonitoring(value()) : scenario;
     if (!result.monitoring().equals(MonitoringProfile.DEFAULT)) {
-      ProfileWarnings.of(result).forEach(warning -> console.err().println("warning: " + warning));
-      console.err().flush();
+      ProfileWarnings.of(result).forEach(console::warn);
     }
     return result;
   }

@@ -69,9 +69,8 @@ public record RuleFiles(
   /** Prints the notes and the skipped rules to standard error. */
   public void printNotes(Console console) {
     RuleFile all = merged();
-    all.notes().forEach(note -> console.err().println("note: " + note));
-    all.skipped().forEach(rule -> console.err().println("warning: " + rule));
-    console.err().flush();
+    all.notes().forEach(console::note);
+    all.skipped().forEach(console::warn);
   }
 
   /** Who is told of alerts: as a configuration has it, or as usual where none is named. */

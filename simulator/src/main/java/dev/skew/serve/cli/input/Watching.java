@@ -102,7 +102,7 @@ public final class Watching {
       return Optional.empty();
     }
     Routing routing = options.routing(scenario.model());
-    routing.notes().forEach(note -> console.err().println("note: " + note));
+    routing.notes().forEach(console::note);
     return Optional.of(routing);
   }
 

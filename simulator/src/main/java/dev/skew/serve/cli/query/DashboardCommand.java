@@ -13,7 +13,6 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ConsoleInk;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputRun;
@@ -105,22 +104,19 @@ public final class DashboardCommand implements Callable<Integer> {
     Dashboards dashboards = monitoring.dashboards();
     Optional<AlertHistory> alerts = alerting.map(config -> monitoring.alerts(config, atNanos));
     for (String each : names) {
-      monitoring
-          .dashboardWarning(each, atMillis)
-          .ifPresent(text -> console.err().println("warning: " + text));
+      monitoring.dashboardWarning(each, atMillis).ifPresent(console::warn);
       DashboardView view =
           runs.isEmpty()
               ? dashboards.view(each, monitoring.series(), atMillis)
               : Trend.of(each, runs, atMillis);
       if (format.isJson()) {
-        new JsonResults(console.out(), "")
-            .line(
-                json -> {
-                  DashboardJson.write(json, view);
-                  if (alerts.isPresent()) {
-                    AlertJson.write(json, alerts.get());
-                  }
-                });
+        console.printJson(
+            json -> {
+              DashboardJson.write(json, view);
+              if (alerts.isPresent()) {
+                AlertJson.write(json, alerts.get());
+              }
+            });
       } else {
         String when = "at " + Words.clock(atNanos);
         console.out().println(DashboardText.of(view, when, new ConsoleInk(console)));
@@ -129,7 +125,6 @@ public final class DashboardCommand implements Callable<Integer> {
     if (!format.isJson()) {
       alerts.map(AlertSummary::of).ifPresent(console.out()::print);
     }
-    console.out().flush();
     return diverged || earlier.hasDiverged() ? ExitCode.FAILED : ExitCode.MET;
   }
 

@@ -63,7 +63,6 @@ public final class PromqlTestCommand implements Callable<Integer> {
     }
     skipped.forEach((what, count) -> console.out().println("skipped " + count + ": " + what));
     console.out().println(conforming + " of " + evaluations + " evaluations conform");
-    console.out().flush();
     return conforming == evaluations ? ExitCode.MET : ExitCode.FAILED;
   }
 

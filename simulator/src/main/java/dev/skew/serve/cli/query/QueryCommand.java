@@ -137,7 +137,7 @@ public final class QueryCommand implements Callable<Integer> {
       return askServer(asked);
     }
     if (options.routingPath() != null) {
-      console.err().println("note: routing affects notifications, not query results");
+      console.note("routing affects notifications, not query results");
     }
     Telemetry telemetry = input(asked).open();
     QueryAnswers answers = answers();
@@ -153,7 +153,6 @@ public final class QueryCommand implements Callable<Integer> {
         refused++;
       }
     }
-    console.out().flush();
     if (refused > 0) {
       return ExitCode.BAD_INPUT;
     }
@@ -183,7 +182,6 @@ public final class QueryCommand implements Callable<Integer> {
       }
       answers.answer(each, QueryJson.read(sandbox.get(path.toString()).path("data")));
     }
-    console.out().flush();
     return ExitCode.MET;
   }
 
@@ -243,7 +241,7 @@ public final class QueryCommand implements Callable<Integer> {
           "--openmetrics cannot be combined with --scenario or --recording");
     }
     if (openMetrics != null && run.hasTime()) {
-      console.err().println("warning: --at is ignored with --openmetrics; use --time");
+      console.warn("--at is ignored with --openmetrics; use --time");
     }
     Path file = openMetrics;
     return () -> file == null ? scraped(asked) : stored(file);
@@ -253,10 +251,8 @@ public final class QueryCommand implements Callable<Integer> {
   private Telemetry stored(Path file) throws BadInputException {
     profile = options.profile().value();
     if (options.profile().isGiven()) {
-      console
-          .err()
-          .println(
-              "note: stored samples keep their labels; only the profile's promql_mode and evaluation_interval apply");
+      console.note(
+          "stored samples keep their labels; only the profile's promql_mode and evaluation_interval apply");
     }
     options.routing(Model.DEFAULT);
     Telemetry samples = new OpenMetricsFile(file).open();

@@ -142,7 +142,6 @@ public final class SqlCommand implements Callable<Integer> {
     } else {
       String rows = Words.count(database.export(question, values), "row");
       console.out().println(rows + " written to " + export);
-      console.out().flush();
     }
   }
 

@@ -4,7 +4,6 @@ import dev.skew.observe.sql.CsvText;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.result.SqlJson;
 import dev.skew.serve.result.Words;
 import java.io.PrintStream;
@@ -30,7 +29,6 @@ final class SqlResults {
       case JSON -> json(answer);
       case CSV -> csv(answer);
     }
-    out.flush();
   }
 
   private void text(SqlAnswer answer) {
@@ -93,7 +91,7 @@ final class SqlResults {
   }
 
   private void json(SqlAnswer answer) {
-    new JsonResults(out, "").line(json -> SqlJson.write(json, answer));
+    console.printJson(json -> SqlJson.write(json, answer));
   }
 
   private void csv(SqlAnswer answer) {

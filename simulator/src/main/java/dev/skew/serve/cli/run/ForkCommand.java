@@ -13,7 +13,6 @@ import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -102,18 +101,16 @@ public final class ForkCommand implements Callable<Integer> {
     RunComparison comparison = compare(input, alerting);
     boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
-      new JsonResults(console.out(), "").line(json -> RunJson.comparison(json, comparison));
+      console.printJson(json -> RunJson.comparison(json, comparison));
     } else {
       new ForkText(console).write(comparison);
     }
     if (remote.isNamed()) {
       found();
       if (!options.arguments().isEmpty()) {
-        console
-            .err()
-            .println(
-                "note: the new sandbox keeps the monitoring of its parent; only this comparison uses"
-                    + options.arguments());
+        console.note(
+            "the new sandbox keeps the monitoring of its parent; only this comparison uses"
+                + options.arguments());
       }
     }
     boolean met = comparison.forked().report().verdict() == Report.Verdict.PASSED;

@@ -60,7 +60,6 @@ final class ForkText {
     out.println("baseline   " + verdict(base));
     out.println("branch     " + verdict(forked));
     balance(comparison.measures());
-    out.flush();
   }
 
   private void changes(RunComparison comparison) {

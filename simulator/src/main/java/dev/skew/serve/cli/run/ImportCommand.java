@@ -15,7 +15,6 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
@@ -96,7 +95,6 @@ public final class ImportCommand implements Callable<Integer> {
     } catch (BadFileException e) {
       throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
     }
-    console.out().flush();
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 
@@ -132,7 +130,7 @@ public final class ImportCommand implements Callable<Integer> {
       return;
     }
     for (Row each : timeline.rows()) {
-      new JsonResults(console.out(), "").line(json -> TimelineJson.write(json, each));
+      console.printJson(json -> TimelineJson.write(json, each));
     }
   }
 
@@ -152,7 +150,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (!format.isJson()) {
       new ImportText(console).write(report, both);
     } else {
-      new JsonResults(console.out(), "").line(json -> write(json, report, both));
+      console.printJson(json -> write(json, report, both));
     }
     return input.reportDivergence(services, console);
   }

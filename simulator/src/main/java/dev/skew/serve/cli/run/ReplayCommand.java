@@ -12,7 +12,6 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -129,7 +128,6 @@ public final class ReplayCommand implements Callable<Integer> {
     String matched = Words.count(comparison.equalCheckpoints(), "checkpoint");
     console.out().println();
     console.out().println(verdict + " (" + matched + " verified)");
-    console.out().flush();
   }
 
   private static String difference(Recording recording, ReplayComparison comparison) {
@@ -141,20 +139,19 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private void json(FinishedRun run, Recording recording, ReplayComparison comparison) {
-    new JsonResults(console.out(), "")
-        .line(
-            json -> {
-              RunJson.write(json, run);
-              RunJson.timeline(json, run.report());
-              json.writeObjectFieldStart("replay");
-              json.writeBooleanField("equal", comparison.isEqual());
-              json.writeNumberField("equalCheckpoints", comparison.equalCheckpoints());
-              json.writeBooleanField("whole", recording.flaw().isEmpty());
-              json.writeStringField("recordedBy", recording.version());
-              if (!comparison.isEqual()) {
-                json.writeStringField("difference", difference(recording, comparison));
-              }
-              json.writeEndObject();
-            });
+    console.printJson(
+        json -> {
+          RunJson.write(json, run);
+          RunJson.timeline(json, run.report());
+          json.writeObjectFieldStart("replay");
+          json.writeBooleanField("equal", comparison.isEqual());
+          json.writeNumberField("equalCheckpoints", comparison.equalCheckpoints());
+          json.writeBooleanField("whole", recording.flaw().isEmpty());
+          json.writeStringField("recordedBy", recording.version());
+          if (!comparison.isEqual()) {
+            json.writeStringField("difference", difference(recording, comparison));
+          }
+          json.writeEndObject();
+        });
   }
 }

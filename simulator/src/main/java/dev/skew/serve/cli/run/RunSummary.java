@@ -73,7 +73,6 @@ final class RunSummary {
       longest.dropped++;
     }
     sections.stream().flatMap(Section::lines).skip(1).forEach(console.out()::println);
-    console.out().flush();
   }
 
   private Section section(String heading) {

@@ -11,7 +11,6 @@ import dev.skew.rehearse.search.SearchResult;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
@@ -153,7 +152,7 @@ public final class SearchCommand implements Callable<Integer> {
       }
     }
     if (format.isJson()) {
-      new JsonResults(console.out(), "").line(json -> SearchJson.write(json, result));
+      console.printJson(json -> SearchJson.write(json, result));
     } else {
       new SearchText(console, request, out, replay(request)).write(result);
     }

@@ -83,7 +83,6 @@ final class SearchText {
     if (!result.failure().isEmpty()) {
       out.println(console.paint(Paint.WORST, "FAILED") + ": " + result.failure());
     }
-    out.flush();
   }
 
   private void summary(SearchResult result) {

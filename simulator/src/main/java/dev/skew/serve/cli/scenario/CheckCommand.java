@@ -14,7 +14,6 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.FileKind;
@@ -104,13 +103,9 @@ public final class CheckCommand implements Callable<Integer> {
     List<CheckedFile> checked = check(inputs, profile);
     CheckedRules set =
         new CheckedRules(checked.stream().flatMap(each -> each.rules().stream()).toList(), profile);
-    inputs
-        .ignored()
-        .forEach(
-            file -> console.err().println("note: " + file + ": ignored; unknown type of file"));
+    inputs.ignored().forEach(file -> console.note(file + ": ignored; unknown type of file"));
     if (format.isJson()) {
-      checked.forEach(
-          each -> new JsonResults(console.out(), "").line(json -> write(json, each, set)));
+      checked.forEach(each -> console.printJson(json -> write(json, each, set)));
     } else {
       checked.forEach(this::write);
       set.printCoverage(console.out(), verbose);
@@ -124,7 +119,6 @@ public final class CheckCommand implements Callable<Integer> {
     }
     int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
     int findings = checked.stream().mapToInt(each -> each.findings().size()).sum();
-    console.out().flush();
     if (problems > 0 && !format.isJson()) {
       console.err().println(Words.count(problems, "problem"));
     }
@@ -163,7 +157,7 @@ public final class CheckCommand implements Callable<Integer> {
     try {
       MonitoringProfile profile =
           MonitoringProfile.read(found.get(0).file().toString(), found.get(0).text());
-      console.err().println("note: checking the rules with --profile " + found.get(0).file());
+      console.note("checking the rules with --profile " + found.get(0).file());
       return profile;
     } catch (BadFileException e) {
       return MonitoringProfile.DEFAULT; // the problems are reported with the file

@@ -4,7 +4,6 @@ import dev.skew.kernel.text.Nearest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.JsonResults;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.BuiltIns;
@@ -126,14 +125,13 @@ public final class ListCommand implements Callable<Integer> {
   private void writeJson(String kind, List<BuiltIns.Entry> entries) throws BadInputException {
     for (BuiltIns.Entry entry : entries) {
       String summary = summary(entry);
-      new JsonResults(console.out(), "")
-          .line(
-              json -> {
-                json.writeStringField("kind", kind);
-                json.writeStringField("name", entry.name());
-                json.writeStringField("summary", summary);
-                json.writeStringField("file", entry.file().toString());
-              });
+      console.printJson(
+          json -> {
+            json.writeStringField("kind", kind);
+            json.writeStringField("name", entry.name());
+            json.writeStringField("summary", summary);
+            json.writeStringField("file", entry.file().toString());
+          });
     }
   }
 

@@ -43,7 +43,6 @@ public final class ChaosCommand implements Callable<Integer> {
       String told = each.path("reason").asText(each.path("answer").asText(nodes));
       console.out().println(each.path("command").asText() + (told.isEmpty() ? "" : ": " + told));
     }
-    console.out().flush();
     return done.path("refused").asBoolean() ? ExitCode.FAILED : ExitCode.MET;
   }
 }

@@ -63,7 +63,7 @@ public final class RemoteOptions {
 
   private void warnOnce(String divergence, Console console) {
     if (!diverged) {
-      console.err().println("warning: " + divergence);
+      console.warn(divergence);
     }
     diverged = true;
   }

@@ -94,7 +94,6 @@ public final class ServeCommand implements Callable<Integer> {
     keepThreads();
     Server server = start();
     console.out().printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
-    console.out().flush();
     server.whenTerminated().toCompletableFuture().join();
     Optional<String> complaint = server.complaint();
     if (complaint.isPresent()) {
