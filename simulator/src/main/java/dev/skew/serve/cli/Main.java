@@ -1,5 +1,7 @@
 package dev.skew.serve.cli;
 
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.serve.cli.alert.BacktestCommand;
 import dev.skew.serve.cli.alert.TestRulesCommand;
 import dev.skew.serve.cli.alert.TuneCommand;
@@ -184,16 +186,26 @@ public final class Main {
   private int failed(Exception e) {
     console.clearLive();
     if (e instanceof BadInputException badInput) {
-      badInput.problems().forEach(console.err()::println);
-      if (badInput.problems().size() > 1) {
-        console.err().println(Words.count(badInput.problems().size(), "problem"));
-      }
-      return ExitCode.BAD_INPUT;
+      return reject(badInput.problems());
+    }
+    if (e instanceof BadFileException badFile) {
+      return reject(badFile.problems());
+    }
+    if (e instanceof HistoryException) {
+      return reject(List.of(String.valueOf(e.getMessage())));
     }
     if (e instanceof Sweep.RunFailedException failed && failed.getCause() != null) {
       return internalError(failed.getCause(), "seed " + failed.seed() + ": ");
     }
     return internalError(e, "");
+  }
+
+  private int reject(List<?> problems) {
+    problems.forEach(console.err()::println);
+    if (problems.size() > 1) {
+      console.err().println(Words.count(problems.size(), "problem"));
+    }
+    return ExitCode.BAD_INPUT;
   }
 
   private int internalError(Throwable e, String where) {

@@ -7,7 +7,6 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.backtest.Backtest;
 import dev.skew.rehearse.backtest.EvaluationSettings;
 import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
@@ -127,16 +126,12 @@ public final class BacktestCommand implements Callable<Integer> {
         console);
   }
 
-  private Backtest evaluate(History history, List<RuleGroup> groups) throws BadInputException {
+  private Backtest evaluate(History history, List<RuleGroup> groups) {
     console.live("evaluating rules");
-    try {
-      return Backtest.run(
-          history,
-          groups,
-          rule -> List.of(),
-          rule -> console.live(console.fit("evaluating rules: " + rule.name())));
-    } catch (HistoryException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
+    return Backtest.run(
+        history,
+        groups,
+        rule -> List.of(),
+        rule -> console.live(console.fit("evaluating rules: " + rule.name())));
   }
 }

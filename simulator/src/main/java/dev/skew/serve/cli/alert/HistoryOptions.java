@@ -5,7 +5,6 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.backtest.EvaluationSettings;
 import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.backtest.MemoryLimit;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.backtest.TimeRanges;
@@ -91,14 +90,10 @@ final class HistoryOptions {
     validate();
     if (url != null && client == null) {
       serverRange(); // Reports invalid times before connecting.
-      try {
-        client = connection.client(url, System.getenv(), console);
-        console.live("connecting");
-        server = ServerSettings.read(client);
-        console.clearLive();
-      } catch (HistoryException e) {
-        throw new BadInputException(String.valueOf(e.getMessage()));
-      }
+      client = connection.client(url, System.getenv(), console);
+      console.live("connecting");
+      server = ServerSettings.read(client);
+      console.clearLive();
       if (mode == null && server.mode().isEmpty()) {
         console.note(
             "the server reports no Prometheus version; assuming 3 (set it with --profile)");
@@ -147,13 +142,8 @@ final class HistoryOptions {
   /** Loads history with the result of {@link #settings}, and prints its warnings. */
   History read(List<RuleGroup> groups, EvaluationSettings settings, Console console)
       throws BadInputException {
-    History history;
-    try {
-      history =
-          file != null ? readFile(file, settings, console) : download(groups, settings, console);
-    } catch (HistoryException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
+    History history =
+        file != null ? readFile(file, settings, console) : download(groups, settings, console);
     console.clearLive();
     history.warnings().forEach(console::warn);
     for (TimeRange each : history.excluded().list()) {

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
@@ -60,7 +59,7 @@ public final class TestRulesCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws BadInputException, BadFileException, IOException {
     int checks = 0;
     int failures = 0;
     for (Path file : testFiles()) {
@@ -95,21 +94,17 @@ public final class TestRulesCommand implements Callable<Integer> {
     return found;
   }
 
-  private RuleTestReport run(Path file) throws BadInputException, IOException {
-    try {
-      RuleTestFile tests = RuleTestFile.read(file.toString(), InputFiles.ruleText(file), mode);
-      List<Path> paths = new ArrayList<>();
-      for (String pattern : tests.ruleFiles()) {
-        paths.addAll(matching(file, pattern));
-      }
-      RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
-      RuleFiles rules =
-          paths.isEmpty() ? RuleFiles.NONE : RuleFiles.read(paths, Model.DEFAULT, dialect);
-      rules.printNotes(console);
-      return tests.run(rules.groups(), rules.merged().skipped());
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
+  private RuleTestReport run(Path file) throws BadInputException, BadFileException, IOException {
+    RuleTestFile tests = RuleTestFile.read(file.toString(), InputFiles.ruleText(file), mode);
+    List<Path> paths = new ArrayList<>();
+    for (String pattern : tests.ruleFiles()) {
+      paths.addAll(matching(file, pattern));
     }
+    RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
+    RuleFiles rules =
+        paths.isEmpty() ? RuleFiles.NONE : RuleFiles.read(paths, Model.DEFAULT, dialect);
+    rules.printNotes(console);
+    return tests.run(rules.groups(), rules.merged().skipped());
   }
 
   /** The files of a pattern beside the file of tests, in the order of their names. */

@@ -1,10 +1,8 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.Gate;
 import dev.skew.rehearse.tune.Requirement;
@@ -183,9 +181,11 @@ public final class TuneCommand implements Callable<Integer> {
     RuleFiles files = read(rules, selection);
     Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
     routes.notes().forEach(console::note);
-    RuleBook book = book(files, routes);
+    RuleBook book = RuleBook.of(files.merged(), routes);
     Optional<RuleBook> old =
-        against.isEmpty() ? Optional.empty() : Optional.of(book(read(against, selection), routes));
+        against.isEmpty()
+            ? Optional.empty()
+            : Optional.of(RuleBook.of(read(against, selection).merged(), routes));
     Optional<TuningPlan> plan = scenarios.plan(selection, book, old, console);
     if (scenarios.isDryRun()) {
       new TuneText(console).write(TuneSections.plan(plan.orElseThrow()));
@@ -244,7 +244,7 @@ public final class TuneCommand implements Callable<Integer> {
             groups, profile.equals(MonitoringProfile.DEFAULT) ? null : profile.mode(), console);
     try {
       return new Tuner(services.runner(), evidence.map(setup::history).orElse(setup));
-    } catch (IllegalArgumentException | HistoryException e) {
+    } catch (IllegalArgumentException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
   }
@@ -319,13 +319,5 @@ public final class TuneCommand implements Callable<Integer> {
     RuleFiles files = RuleFiles.read(paths, selection.model(), selection.profile().dialect());
     files.printNotes(console);
     return files;
-  }
-
-  private static RuleBook book(RuleFiles files, Routing routing) throws BadInputException {
-    try {
-      return RuleBook.of(files.merged(), routing);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
-    }
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.assess;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.ledger.Ledger;
 import dev.skew.rehearse.ledger.LedgerJson;
@@ -66,7 +65,7 @@ public final class DebtCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() throws BadInputException, BadFileException {
     if (seeds.count() < 2) {
       throw new BadInputException(
           "--seeds: a confidence interval requires at least two seeds, such as 1..10");
@@ -80,7 +79,7 @@ public final class DebtCommand implements Callable<Integer> {
     return ExitCode.MET;
   }
 
-  private Ledger ledger() throws BadInputException {
+  private Ledger ledger() throws BadInputException, BadFileException {
     try {
       Decision decision = Decision.read(file.toString(), InputFiles.decisionText(file));
       Path workload = workload(decision);
@@ -95,8 +94,6 @@ public final class DebtCommand implements Callable<Integer> {
                   without.model());
       return Ledger.of(
           decision, without.duration(), tolls("without", without), tolls("with", with));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
     } finally {
       console.clearLive();
     }

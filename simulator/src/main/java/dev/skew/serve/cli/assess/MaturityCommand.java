@@ -54,7 +54,7 @@ public final class MaturityCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() throws BadInputException, BadFileException {
     JsonNode score = score();
     if (format.isJson()) {
       console.out().println(score);
@@ -64,18 +64,13 @@ public final class MaturityCommand implements Callable<Integer> {
     return ExitCode.MET;
   }
 
-  private JsonNode score() throws BadInputException {
+  private JsonNode score() throws BadInputException, BadFileException {
     Path file = answers;
     if (file == null) {
       return remote.openServer(System.getenv(), console).get("/api/maturity");
     }
     String text = InputFiles.answersText(file);
-    Answers read;
-    try {
-      read = Answers.read(file.toString(), text);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
-    }
+    Answers read = Answers.read(file.toString(), text);
     return remote.isNamed()
         ? remote.openServer(System.getenv(), console).put("/api/maturity/answers", text)
         : json(Maturity.of(List.of(), read, Instant.EPOCH));

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.kernel.text.BadFileException;
 import java.util.List;
 
 /** What the user gave cannot be used; each problem says where, what, and what would be right. */
@@ -11,6 +12,10 @@ public final class BadInputException extends Exception {
 
   public BadInputException(String problem) {
     this(List.of(problem));
+  }
+
+  public BadInputException(BadFileException cause) {
+    this(cause.problems().stream().map(Object::toString).toList());
   }
 
   public BadInputException(List<String> problems) {

@@ -176,7 +176,7 @@ public final class MonitoringOptions {
     try {
       return RuleFile.read(file.name(), file.text(), scenario.monitoring().dialect());
     } catch (BadFileException e) {
-      throw invalid(e);
+      throw new BadInputException(e);
     }
   }
 
@@ -193,7 +193,7 @@ public final class MonitoringOptions {
           : Optional.of(
               new SourceText(file.name(), Routing.withoutCredentials(file.name(), file.text())));
     } catch (BadFileException e) {
-      throw invalid(e);
+      throw new BadInputException(e);
     }
   }
 
@@ -211,12 +211,8 @@ public final class MonitoringOptions {
           ? Optional.empty()
           : Optional.of(Routing.read(file.get().name(), file.get().text()));
     } catch (BadFileException e) {
-      throw invalid(e);
+      throw new BadInputException(e);
     }
-  }
-
-  private static BadInputException invalid(BadFileException e) {
-    return new BadInputException(e.problems().stream().map(Object::toString).toList());
   }
 
   /** The given options, each after a space, for printed commands. */

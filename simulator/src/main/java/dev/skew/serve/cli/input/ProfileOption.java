@@ -39,7 +39,7 @@ public final class ProfileOption {
     try {
       return MonitoringProfile.read(file.toString(), InputFiles.profileText(file));
     } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+      throw new BadInputException(e);
     }
   }
 

@@ -81,7 +81,7 @@ public record RuleFiles(
     try {
       return Routing.read(file.toString(), InputFiles.routingText(file));
     } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
+      throw new BadInputException(e);
     }
   }
 

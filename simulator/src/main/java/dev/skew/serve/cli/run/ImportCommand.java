@@ -3,7 +3,6 @@ package dev.skew.serve.cli.run;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Nearest;
-import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.incident.Reenactment;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
@@ -78,22 +77,18 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadInputException {
+  public Integer call() throws BadInputException, BadFileException {
     boolean diverged = false;
-    try {
-      Timeline.Found found =
-          Timeline.read(file.toString(), InputFiles.timelineText(file), Instant.now());
-      found.remarks().forEach(console.err()::println);
-      List<Timeline> timelines = chosen(found.incidents());
-      if (source.isNamed()) {
-        diverged = compare(only(timelines));
-      } else {
-        source.requireNoModel();
-        options.requireAbsent("there is no run to monitor without --scenario or --recording");
-        timelines.forEach(this::show);
-      }
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Problem::toString).toList());
+    Timeline.Found found =
+        Timeline.read(file.toString(), InputFiles.timelineText(file), Instant.now());
+    found.remarks().forEach(console.err()::println);
+    List<Timeline> timelines = chosen(found.incidents());
+    if (source.isNamed()) {
+      diverged = compare(only(timelines));
+    } else {
+      source.requireNoModel();
+      options.requireAbsent("there is no run to monitor without --scenario or --recording");
+      timelines.forEach(this::show);
     }
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }

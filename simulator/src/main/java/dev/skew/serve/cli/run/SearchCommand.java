@@ -120,7 +120,7 @@ public final class SearchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BadInputException, IOException {
+  public Integer call() throws BadInputException, BadFileException, IOException {
     if (runs < 1 || runs > RUNS_MAX) {
       throw new BadInputException(
           "--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
@@ -193,7 +193,8 @@ public final class SearchCommand implements Callable<Integer> {
         Watching.routing(monitoring, file.scenario(), console));
   }
 
-  private SearchResult search(SearchRequest request, ScenarioFile file) throws BadInputException {
+  private SearchResult search(SearchRequest request, ScenarioFile file)
+      throws BadInputException, BadFileException {
     int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
     try (Threads crew = new Threads(threads);
         SearchProgress progress =
@@ -205,8 +206,6 @@ public final class SearchCommand implements Callable<Integer> {
       return result;
     } catch (NothingToSearchException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems().stream().map(Object::toString).toList());
     }
   }
 

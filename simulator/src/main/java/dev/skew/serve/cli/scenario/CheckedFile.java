@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.pager.Routing;
@@ -83,8 +82,7 @@ record CheckedFile(
     } catch (BadInputException e) {
       return new CheckedFile(file, e.problems(), List.of());
     } catch (BadFileException e) {
-      return new CheckedFile(
-          file, e.problems().stream().map(Problem::toString).toList(), List.of());
+      return new CheckedFile(file, new BadInputException(e).problems(), List.of());
     }
   }
 
