@@ -1,6 +1,7 @@
 package dev.skew.serve.cli;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.serve.cli.alert.BacktestCommand;
 import dev.skew.serve.cli.alert.TestRulesCommand;
@@ -11,10 +12,13 @@ import dev.skew.serve.cli.assess.MaturityCommand;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Sweep;
+import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.drill.DrillCommand;
 import dev.skew.serve.cli.drill.ShellCommand;
+import dev.skew.serve.cli.input.QueryTime;
 import dev.skew.serve.cli.query.DashboardCommand;
 import dev.skew.serve.cli.query.PromqlTestCommand;
 import dev.skew.serve.cli.query.QueryCommand;
@@ -49,6 +53,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 
 /** Builds the program by hand and runs what was asked for. */
 public final class Main {
@@ -139,6 +144,10 @@ public final class Main {
     }
     commandLine.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
     commandLine.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
+    commandLine.registerConverter(Until.class, Until::parse);
+    commandLine.registerConverter(SeedRange.class, SeedRange::parse);
+    commandLine.registerConverter(QueryTime.class, QueryTime::parse);
+    commandLine.registerConverter(Mode.class, Main::promqlMode);
     commandLine.setUsageHelpWidth(100);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setColorScheme(
@@ -238,5 +247,14 @@ public final class Main {
   private static String version() {
     String version = Main.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
+  }
+
+  /** Reads the release of Prometheus whose rules hold. */
+  private static Mode promqlMode(String text) {
+    return switch (text) {
+      case "2" -> Mode.V2;
+      case "3" -> Mode.V3;
+      default -> throw new TypeConversionException("must be 2 or 3, got " + text);
+    };
   }
 }

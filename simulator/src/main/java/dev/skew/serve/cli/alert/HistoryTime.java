@@ -48,12 +48,10 @@ final class HistoryTime {
           text.length() == 10
               ? text + "T00:00"
               : text.replaceFirst(" ?UTC$", "Z").replace(' ', 'T');
-      return new QueryTime.Converter()
-          .convert(time.matches(".{11}[\\d:.]+") ? time + "Z" : time)
-          .millis();
+      return QueryTime.parse(time.matches(".{11}[\\d:.]+") ? time + "Z" : time).millis();
     }
     return text.matches("[\\d.]+")
-        ? new QueryTime.Converter().convert(text).millis()
+        ? QueryTime.parse(text).millis()
         : nowMillis - Durations.parse(text.replaceFirst("^(now)? *- *", ""));
   }
 

@@ -9,7 +9,6 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.ModeConverter;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.InputFiles;
@@ -49,7 +48,6 @@ public final class TestRulesCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "2|3",
-      converter = ModeConverter.class,
       defaultValue = "3",
       description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;

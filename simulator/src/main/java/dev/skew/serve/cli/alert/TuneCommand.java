@@ -17,6 +17,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
+import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.result.TuneReport;
 import dev.skew.serve.result.TuneSections;
@@ -46,8 +47,6 @@ import picocli.CommandLine.TypeConversionException;
     })
 public final class TuneCommand implements Callable<Integer> {
 
-  private static final int JOBS_MAX = 256;
-
   private final Services services;
   private final Console console;
 
@@ -62,7 +61,6 @@ public final class TuneCommand implements Callable<Integer> {
   @Option(
       names = "--seeds",
       paramLabel = "A..B",
-      converter = SeedRange.Converter.class,
       description =
           "Seed range, at least two seeds (default: 1..100 with --scenario; 1..4 for the automatic plan and with --per-entry).")
   private @Nullable SeedRange seeds;
@@ -76,7 +74,6 @@ public final class TuneCommand implements Callable<Integer> {
   @Option(
       names = "--quiet-seeds",
       paramLabel = "A..B",
-      converter = SeedRange.Converter.class,
       description = "Additional seeds to run with no fault, to refine the false positive rate.")
   private @Nullable SeedRange quietSeeds;
 
@@ -199,9 +196,7 @@ public final class TuneCommand implements Callable<Integer> {
             .orElseGet(() -> Tuner.Setup.of(book, selection.experiments(), halves))
             .rates(rates);
     Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
-    Tuning tuning =
-        new TuneRunner(tuner, console, services.wallNanos())
-            .run(jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
+    Tuning tuning = new TuneRunner(tuner, console, services.wallNanos()).run(Threads.count(jobs));
     Gate gate = new Gate(requirements, routing != null, allowsUntested, allowsUndelivered);
     TuneReport report =
         TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes);
@@ -292,9 +287,7 @@ public final class TuneCommand implements Callable<Integer> {
   private void requirePossible() throws BadInputException {
     requireFolderOf("--write", better);
     requireFolderOf("--report", page);
-    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
-    }
+    Threads.count(jobs);
     if (scenarios.isDryRun()
         && (!requirements.isEmpty()
             || format != TuneFormat.TEXT

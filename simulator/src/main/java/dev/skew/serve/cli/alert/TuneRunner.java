@@ -50,7 +50,7 @@ final class TuneRunner {
       throws Sweep.RunFailedException, InterruptedException {
     Iterator<Trial> finished = batch.iterator();
     try {
-      new Sweep(new SeedRange(0, batch.size() - 1), Math.min(jobs, batch.size()))
+      new Sweep(new SeedRange(0, batch.size() - 1), jobs)
           .run(
               index -> tuner.run(batch.get((int) index)),
               outcome -> {

@@ -50,7 +50,6 @@ public final class DebtCommand implements Callable<Integer> {
   @Option(
       names = "--seeds",
       paramLabel = "A..B",
-      converter = SeedRange.Converter.class,
       defaultValue = "1..10",
       description = "Seed range, at least two seeds (default: ${DEFAULT-VALUE}).")
   private SeedRange seeds = new SeedRange(1, 10);

@@ -6,6 +6,7 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.StudyProgress;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.console.Threads;
 import dev.skew.system.etcd.fidelity.FidelityReport;
 import dev.skew.system.etcd.fidelity.RecordingException;
 import dev.skew.system.etcd.fidelity.RecordingFolder;
@@ -33,7 +34,6 @@ import picocli.CommandLine.Parameters;
 public final class FidelityCommand implements Callable<Integer> {
 
   private static final int SEEDS_MAX = 10_000;
-  private static final int JOBS_MAX = 256;
 
   private final Services services;
   private final Console console;
@@ -44,7 +44,6 @@ public final class FidelityCommand implements Callable<Integer> {
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      defaultValue = "20",
       description = "Number of seeds per experiment (default: ${DEFAULT-VALUE}).")
   private int seeds = 20;
 
@@ -69,9 +68,10 @@ public final class FidelityCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BadInputException {
-    requireBetween("--seeds", seeds, SEEDS_MAX);
-    int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-    requireBetween("--jobs", threads, JOBS_MAX);
+    if (seeds < 1 || seeds > SEEDS_MAX) {
+      throw new BadInputException("--seeds must be between 1 and " + SEEDS_MAX + ", got " + seeds);
+    }
+    int threads = Threads.count(jobs);
     RecordingFolder recordings = read();
 
     StudyProgress progress =
@@ -106,11 +106,5 @@ public final class FidelityCommand implements Callable<Integer> {
               + String.join("\n  ", names));
     }
     return some;
-  }
-
-  private static void requireBetween(String option, int value, int max) throws BadInputException {
-    if (value < 1 || value > max) {
-      throw new BadInputException(option + " must be between 1 and " + max + ", got " + value);
-    }
   }
 }

@@ -2,7 +2,6 @@ package dev.skew.serve.cli.console;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Seeds from the first to the last, both included. */
@@ -17,25 +16,21 @@ public record SeedRange(long first, long last) {
   }
 
   /** Reads {@code 1..200}. */
-  public static final class Converter implements ITypeConverter<SeedRange> {
-
-    @Override
-    public SeedRange convert(String text) {
-      Matcher matcher = FORM.matcher(text);
-      if (!matcher.matches()) {
-        throw new TypeConversionException("'" + text + "' is not a seed range such as 1..200");
-      }
-      SeedRange range =
-          new SeedRange(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
-      if (range.count() < 1) {
-        throw new TypeConversionException(
-            "'" + text + "' ends before it starts; use " + range.last + ".." + range.first);
-      }
-      if (range.count() > COUNT_MAX) {
-        throw new TypeConversionException(
-            "'" + text + "' has " + range.count() + " seeds; the limit is " + COUNT_MAX);
-      }
-      return range;
+  public static SeedRange parse(String text) {
+    Matcher matcher = FORM.matcher(text);
+    if (!matcher.matches()) {
+      throw new TypeConversionException("'" + text + "' is not a seed range such as 1..200");
     }
+    SeedRange range =
+        new SeedRange(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
+    if (range.count() < 1) {
+      throw new TypeConversionException(
+          "'" + text + "' ends before it starts; use " + range.last + ".." + range.first);
+    }
+    if (range.count() > COUNT_MAX) {
+      throw new TypeConversionException(
+          "'" + text + "' has " + range.count() + " seeds; the limit is " + COUNT_MAX);
+    }
+    return range;
   }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -35,14 +34,7 @@ public final class Sweep {
    */
   public <T> void run(LongFunction<T> run, Predicate<T> accept)
       throws RunFailedException, InterruptedException {
-    ExecutorService threads =
-        Executors.newFixedThreadPool(
-            jobs,
-            task -> {
-              Thread thread = new Thread(task, "sweep");
-              thread.setDaemon(true);
-              return thread;
-            });
+    ExecutorService threads = Threads.daemons(jobs, "sweep");
     try {
       Deque<Pending<T>> pending = new ArrayDeque<>();
       long next = seeds.first();

@@ -9,21 +9,35 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Several runs of a search at a time. */
 public final class Threads implements Crew, AutoCloseable {
 
+  private static final int JOBS_MAX = 256;
+
   private final ExecutorService threads;
 
   public Threads(int count) {
-    threads =
-        Executors.newFixedThreadPool(
-            count,
-            task -> {
-              Thread thread = new Thread(task, "search");
-              thread.setDaemon(true);
-              return thread;
-            });
+    threads = daemons(count, "search");
+  }
+
+  /** The number of threads for the value of {@code --jobs}. */
+  public static int count(@Nullable Integer jobs) throws BadInputException {
+    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
+      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
+    }
+    return jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+  }
+
+  static ExecutorService daemons(int count, String name) {
+    return Executors.newFixedThreadPool(
+        count,
+        task -> {
+          Thread thread = new Thread(task, name);
+          thread.setDaemon(true);
+          return thread;
+        });
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.skew.serve.cli.console;
 
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** A virtual instant as the user named it, counted from the start of a run. */
@@ -33,15 +32,11 @@ public record Until(Duration sinceStart) {
   }
 
   /** Reads {@code 90s} or {@code 1h30m}. */
-  public static final class Converter implements ITypeConverter<Until> {
-
-    @Override
-    public Until convert(String text) {
-      try {
-        return new Until(Quantities.duration(text));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
+  public static Until parse(String text) {
+    try {
+      return new Until(Quantities.duration(text));
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
     }
   }
 }

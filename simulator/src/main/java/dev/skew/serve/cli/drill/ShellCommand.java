@@ -56,7 +56,6 @@ public final class ShellCommand implements Callable<Integer> {
   @Option(
       names = "--at",
       paramLabel = "TIME",
-      converter = Until.Converter.class,
       description = "Virtual time at which the shell opens, such as 90s or 5m (default: 1m).")
   private Until at = new Until(Duration.ofMinutes(1));
 

@@ -24,7 +24,6 @@ public final class WhichRun {
   @Option(
       names = "--at",
       paramLabel = "T",
-      converter = Until.Converter.class,
       description = "Virtual time to inspect, such as 90s or 5m (default: the end of the run).")
   private @Nullable Until at;
 

@@ -87,7 +87,7 @@ final class EarlierRuns {
   private static SeedRange seeds(String text) throws BadInputException {
     SeedRange seeds;
     try {
-      seeds = new SeedRange.Converter().convert(text.contains("..") ? text : text + ".." + text);
+      seeds = SeedRange.parse(text.contains("..") ? text : text + ".." + text);
     } catch (TypeConversionException e) {
       throw new BadInputException("--before: " + e.getMessage());
     }

@@ -6,7 +6,6 @@ import dev.skew.observe.promql.PromqlScriptReport;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.ModeConverter;
 import dev.skew.serve.cli.input.InputFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +38,6 @@ public final class PromqlTestCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "2|3",
-      converter = ModeConverter.class,
       defaultValue = "3",
       description = "PromQL semantics: Prometheus 2.42 or 3 (default: ${DEFAULT-VALUE}).")
   private Mode mode = Mode.V3;

@@ -15,7 +15,6 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.ModeConverter;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.InputFiles;
@@ -77,21 +76,18 @@ public final class QueryCommand implements Callable<Integer> {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      converter = QueryTime.Converter.class,
       description = "Evaluation time of an instant query (default: end of the data).")
   private @Nullable QueryTime time;
 
   @Option(
       names = "--start",
       paramLabel = "TIME",
-      converter = QueryTime.Converter.class,
       description = "Start of a range query (default: start of the data).")
   private @Nullable QueryTime start;
 
   @Option(
       names = "--end",
       paramLabel = "TIME",
-      converter = QueryTime.Converter.class,
       description = "End of a range query (default: end of the data).")
   private @Nullable QueryTime end;
 
@@ -105,7 +101,6 @@ public final class QueryCommand implements Callable<Integer> {
   @Option(
       names = "--mode",
       paramLabel = "2|3",
-      converter = ModeConverter.class,
       description = "PromQL semantics: Prometheus 2.42 or 3 (default: the profile's, or 3).")
   private @Nullable Mode mode;
 

@@ -66,7 +66,6 @@ public final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      defaultValue = "text",
       description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
   private AnswerFormat format = AnswerFormat.TEXT;
 

@@ -55,7 +55,6 @@ public final class ForkCommand implements Callable<Integer> {
       names = "--at",
       paramLabel = "TIME",
       required = true,
-      converter = Until.Converter.class,
       description = "Virtual time at which to fork, such as 90s or 5m.")
   private Until at = new Until(Duration.ZERO);
 

@@ -63,7 +63,6 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--begins",
       paramLabel = "TIME",
-      converter = Until.Converter.class,
       description = "Virtual time at which the incident starts, such as 30s (default: 0s).")
   private Until begins = new Until(Duration.ZERO);
 

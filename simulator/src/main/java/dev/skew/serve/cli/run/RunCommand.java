@@ -14,6 +14,7 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.TextResults;
+import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.ModelOption;
@@ -54,8 +55,6 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunCommand implements Callable<Integer> {
 
-  private static final int JOBS_MAX = 256;
-
   private final Services services;
   private final Console console;
 
@@ -73,7 +72,6 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      defaultValue = "text",
       description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   private OutputFormat format = OutputFormat.TEXT;
 
@@ -92,7 +90,6 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--until",
       paramLabel = "T",
-      converter = Until.Converter.class,
       description =
           "Stop at this virtual time, such as 90s or 5m (default: the end of the scenario).")
   private @Nullable Until until;
@@ -127,19 +124,13 @@ public final class RunCommand implements Callable<Integer> {
         description = "Seed of a single run (default: ${DEFAULT-VALUE}).")
     private long one = 1;
 
-    @Option(
-        names = "--seeds",
-        paramLabel = "A..B",
-        converter = SeedRange.Converter.class,
-        description = "Run every seed from A to B.")
+    @Option(names = "--seeds", paramLabel = "A..B", description = "Run every seed from A to B.")
     private @Nullable SeedRange range;
   }
 
   @Override
   public Integer call() throws Exception {
-    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException("--jobs must be between 1 and " + JOBS_MAX + ", got " + jobs);
-    }
+    int threads = Threads.count(jobs);
     SeedRange range = seeds.range;
     if (range == null) {
       return runOne(readScenario());
@@ -149,7 +140,7 @@ public final class RunCommand implements Callable<Integer> {
       throw new BadInputException(
           ofOneRun + " requires a single run; use --seed instead of --seeds");
     }
-    return sweep(readScenario(), range);
+    return sweep(readScenario(), range, threads);
   }
 
   /** The output files of a single run, by option. */
@@ -256,7 +247,7 @@ public final class RunCommand implements Callable<Integer> {
     new RunSummary(console, run, overview).print(steps);
   }
 
-  private int sweep(ScenarioFile file, SeedRange range)
+  private int sweep(ScenarioFile file, SeedRange range, int threads)
       throws BadInputException, Sweep.RunFailedException, InterruptedException {
     RunListener judging = watching.read(file.scenario(), console);
     SweepSummary summary = new SweepSummary(range.count());
@@ -266,7 +257,7 @@ public final class RunCommand implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(sayWhatIsKnown);
     try {
       progress.show();
-      new Sweep(range, jobsOf(range))
+      new Sweep(range, threads)
           .run(
               seed -> finished(request(file, seed), judging),
               run -> {
@@ -285,11 +276,6 @@ public final class RunCommand implements Callable<Integer> {
     long beganNanos = services.wallNanos().getAsLong();
     return new FinishedRun(
         services.runner().run(request, listener), services.wallNanos().getAsLong() - beganNanos);
-  }
-
-  private int jobsOf(SeedRange range) {
-    int wanted = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-    return (int) Math.min(wanted, range.count());
   }
 
   private String replayCommand() {

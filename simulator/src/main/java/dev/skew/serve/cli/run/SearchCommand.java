@@ -51,7 +51,6 @@ import picocli.CommandLine.TypeConversionException;
 public final class SearchCommand implements Callable<Integer> {
 
   private static final int RUNS_MAX = 1_000_000;
-  private static final int JOBS_MAX = 256;
 
   private final Services services;
   private final Console console;
@@ -79,15 +78,12 @@ public final class SearchCommand implements Callable<Integer> {
   @Option(
       names = "--grace",
       paramLabel = "DURATION",
-      converter = Until.Converter.class,
-      defaultValue = "2m",
       description = "Longest acceptable SLO violation without a page (default: ${DEFAULT-VALUE}).")
   private Until grace = new Until(Duration.ofMinutes(2));
 
   @Option(
       names = "--runs",
       paramLabel = "N",
-      defaultValue = "2000",
       description = "Number of fault schedules to run (default: ${DEFAULT-VALUE}).")
   private int runs = 2000;
 
@@ -100,7 +96,6 @@ public final class SearchCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      defaultValue = "1",
       description = "Seed for generating fault schedules (default: ${DEFAULT-VALUE}).")
   private long seed = 1;
 
@@ -125,10 +120,7 @@ public final class SearchCommand implements Callable<Integer> {
       throw new BadInputException(
           "--runs must be between 1 and %,d, got %d".formatted(RUNS_MAX, runs));
     }
-    if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
-      throw new BadInputException(
-          "--jobs must be between 1 and %d, got %d".formatted(JOBS_MAX, jobs));
-    }
+    int threads = Threads.count(jobs);
     ScenarioFile file =
         monitoring
             .profile()
@@ -137,7 +129,7 @@ public final class SearchCommand implements Callable<Integer> {
     if (out != null) {
       createFolder(out);
     }
-    SearchResult result = search(request, file);
+    SearchResult result = search(request, file, threads);
     return result.passed() ? ExitCode.MET : ExitCode.FAILED;
   }
 
@@ -193,9 +185,9 @@ public final class SearchCommand implements Callable<Integer> {
         Watching.routing(monitoring, file.scenario(), console));
   }
 
-  private SearchResult search(SearchRequest request, ScenarioFile file)
+  private SearchResult search(SearchRequest request, ScenarioFile file, int threads)
       throws BadInputException, BadFileException {
-    int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+
     try (Threads crew = new Threads(threads);
         SearchProgress progress =
             new SearchProgress(
