@@ -80,7 +80,9 @@ public final class DebtCommand implements Callable<Integer> {
 
   private Ledger ledger() throws BadInputException, BadFileException {
     try {
-      Decision decision = Decision.read(file.toString(), InputFiles.decisionText(file));
+      Decision decision =
+          Decision.read(
+              file.toString(), InputFiles.text(file, BuiltIns.Kind.DECISION, "a decision"));
       Path workload = workload(decision);
       String text = InputFiles.scenarioText(workload);
       Scenario without = services.parser().parse(workload.toString(), text, model.value());

@@ -67,12 +67,12 @@ public final class MaturityCommand implements Callable<Integer> {
   private JsonNode score() throws BadInputException, BadFileException {
     Path file = answers;
     if (file == null) {
-      return remote.openServer(System.getenv(), console).get("/api/maturity");
+      return remote.openServer(console).get("/api/maturity");
     }
-    String text = InputFiles.answersText(file);
+    String text = InputFiles.text(file, "a list of answers");
     Answers read = Answers.read(file.toString(), text);
     return remote.isNamed()
-        ? remote.openServer(System.getenv(), console).put("/api/maturity/answers", text)
+        ? remote.openServer(console).put("/api/maturity/answers", text)
         : json(Maturity.of(List.of(), read, Instant.EPOCH));
   }
 

@@ -28,8 +28,6 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
 import dev.skew.serve.cli.input.ScenarioFile;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -155,11 +153,7 @@ public final class DrillCommand implements Callable<Integer> {
     boolean tellsWorths = !file.toString().endsWith(".jsonl");
     Review written =
         Review.of(services.runner(), drill.request(), drill.log(), alerting, tellsWorths);
-    try {
-      Files.writeString(file, text(file, written));
-    } catch (IOException e) {
-      throw new BadInputException(file + ": cannot be written: " + InputFiles.reason(file, e));
-    }
+    InputFiles.write(file, text(file, written));
     if (!format.isJson()) {
       console.out().println("report written to " + file);
     }

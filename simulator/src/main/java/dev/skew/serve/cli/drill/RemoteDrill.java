@@ -11,7 +11,6 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.result.Words;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +55,7 @@ final class RemoteDrill {
       throw new BadInputException("--claim and --hint apply to a running drill; omit SCENARIO");
     }
     String text = Files.exists(scenario) ? InputFiles.scenarioText(scenario) : scenario.toString();
-    RemoteSandbox server = remote.openServer(System.getenv(), console);
+    RemoteSandbox server = remote.openServer(console);
     Map<String, Object> body = new HashMap<>(Map.of("scenario", text, "seed", seed, "drill", true));
     body.putAll(options.requestFields(console));
     if (model != null) {
@@ -93,7 +92,7 @@ final class RemoteDrill {
    * @param report where to write what is read afterwards
    */
   int takePart(Console console, boolean isJson, @Nullable Path report) throws BadInputException {
-    RemoteSandbox sandbox = remote.open(System.getenv(), console);
+    RemoteSandbox sandbox = remote.open(console);
     String who = System.getenv().getOrDefault("USER", "");
     JsonNode answer;
     String told;
@@ -164,10 +163,6 @@ final class RemoteDrill {
           "--report must end in .html or .md for a live drill, got " + file);
     }
     String type = name.endsWith(".md") ? "text/markdown" : "text/html";
-    try {
-      Files.writeString(file, sandbox.text("/drill/report", type));
-    } catch (IOException e) {
-      throw new BadInputException(file + ": cannot be written: " + InputFiles.reason(file, e));
-    }
+    InputFiles.write(file, sandbox.text("/drill/report", type));
   }
 }

@@ -123,8 +123,7 @@ public final class ShellCommand implements Callable<Integer> {
       source.requireNoModel();
       options.requireAbsentForSandbox();
       return sitDown(
-          new RemoteShell(remote.open(System.getenv(), console)),
-          "Type 'help' for commands or 'exit' to quit.\n");
+          new RemoteShell(remote.open(console)), "Type 'help' for commands or 'exit' to quit.\n");
     }
     InputRun input = options.apply(source.open(services, console), console);
     RunRequest request = input.request();

@@ -19,6 +19,9 @@ public final class InputFiles {
   /** What is written by hand has a hundredth of this. */
   public static final int TEXT_BYTES_MAX = 1024 * 1024;
 
+  /** The limit for all files of a command together. */
+  public static final int MAX_TOTAL_CHARACTERS = 32 << 20;
+
   private InputFiles() {}
 
   /**
@@ -48,43 +51,24 @@ public final class InputFiles {
   }
 
   public static String scenarioText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.SCENARIO), "a scenario");
-  }
-
-  public static String decisionText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.DECISION), "a decision");
-  }
-
-  public static String answersText(Path file) throws BadInputException {
-    return text(file, "a list of answers");
-  }
-
-  static String runbookText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.RUNBOOK), "a runbook");
+    return text(file, BuiltIns.Kind.SCENARIO, "a scenario");
   }
 
   public static String scriptText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.SCRIPT), "a script");
-  }
-
-  public static String timelineText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.TIMELINE), "a timeline");
+    return text(file, BuiltIns.Kind.SCRIPT, "a script");
   }
 
   public static String ruleText(Path file) throws BadInputException {
     return text(locate(file, BuiltIns.Kind.RULES), "a rule file", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
-  static String profileText(Path file) throws BadInputException {
-    return text(locate(file, BuiltIns.Kind.PROFILE), "a monitoring profile");
-  }
-
   static String routingText(Path file) throws BadInputException {
     return text(file, "a configuration", YamlTree.MAX_STREAM_CHARACTERS);
   }
 
-  public static String expressionsText(Path file) throws BadInputException {
-    return text(file, "a list of expressions");
+  /** Reads a file, or the built-in of that name. */
+  public static String text(Path file, BuiltIns.Kind kind, String what) throws BadInputException {
+    return text(locate(file, kind), what);
   }
 
   public static String text(Path file, String what) throws BadInputException {
@@ -127,5 +111,13 @@ public final class InputFiles {
     return message == null || message.equals(file.toString())
         ? "cannot be opened (" + e.getClass().getSimpleName() + ")"
         : message;
+  }
+
+  public static void write(Path file, String text) throws BadInputException {
+    try {
+      Files.writeString(file, text);
+    } catch (IOException e) {
+      throw new BadInputException(file + ": cannot be written: " + reason(file, e));
+    }
   }
 }

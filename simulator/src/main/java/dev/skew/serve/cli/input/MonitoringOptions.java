@@ -100,8 +100,7 @@ public final class MonitoringOptions {
     if (!rules.isEmpty() && all.groups().stream().allMatch(group -> group.rules().isEmpty())) {
       throw new BadInputException("--rules: the files contain no usable rules; see skew check");
     }
-    Optional<Routing> routes = parseRouting(routingFile().or(input::routing));
-    routes.ifPresent(each -> each.notes().forEach(console::note));
+    Optional<Routing> routes = parseRouting(routingFile().or(input::routing), console);
     return new AlertingConfig(
         all.groups(), all.skipped(), routes, Set.copyOf(input.ignoredAlerts()));
   }
@@ -180,8 +179,19 @@ public final class MonitoringOptions {
     }
   }
 
-  public Routing routing(Model model) throws BadInputException {
-    return parseRouting(routingFile()).orElseGet(model::routing);
+  /** Reads the file of {@code --routing}, if there is one, and prints its notes. */
+  public Optional<Routing> routing(Console console) throws BadInputException {
+    return parseRouting(routingFile(), console);
+  }
+
+  private static Optional<Routing> parseRouting(Optional<SourceText> file, Console console)
+      throws BadInputException {
+    if (file.isEmpty()) {
+      return Optional.empty();
+    }
+    Routing routes = RuleFiles.routing(file.get());
+    routes.notes().forEach(console::note);
+    return Optional.of(routes);
   }
 
   /** The file of {@code --routing} without its credentials, for recordings and servers. */
@@ -202,17 +212,6 @@ public final class MonitoringOptions {
       routingFile = new SourceText(routing.toString(), InputFiles.routingText(routing));
     }
     return Optional.ofNullable(routingFile);
-  }
-
-  private static Optional<Routing> parseRouting(Optional<SourceText> file)
-      throws BadInputException {
-    try {
-      return file.isEmpty()
-          ? Optional.empty()
-          : Optional.of(Routing.read(file.get().name(), file.get().text()));
-    } catch (BadFileException e) {
-      throw new BadInputException(e);
-    }
   }
 
   /** The given options, each after a space, for printed commands. */

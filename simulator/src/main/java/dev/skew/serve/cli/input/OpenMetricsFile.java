@@ -18,8 +18,8 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A dump of any Prometheus, or of a run. */
-public record OpenMetricsFile(Path file) implements Telemetry.Input {
-  @Override
+public record OpenMetricsFile(Path file) {
+
   public Telemetry open() throws BadInputException {
     TimeSeriesStore store = read(new MemoryLimit(Long.MAX_VALUE, 0));
     return new Telemetry(store, store.oldestMillis().orElse(0), store.newestMillis().orElse(0));

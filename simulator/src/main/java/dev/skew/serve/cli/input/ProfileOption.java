@@ -37,7 +37,8 @@ public final class ProfileOption {
 
   public static MonitoringProfile read(Path file) throws BadInputException {
     try {
-      return MonitoringProfile.read(file.toString(), InputFiles.profileText(file));
+      return MonitoringProfile.read(
+          file.toString(), InputFiles.text(file, BuiltIns.Kind.PROFILE, "a monitoring profile"));
     } catch (BadFileException e) {
       throw new BadInputException(e);
     }

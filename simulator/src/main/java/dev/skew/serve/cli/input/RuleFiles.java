@@ -10,6 +10,7 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The alert rules that watch a run.
@@ -73,13 +73,14 @@ public record RuleFiles(
     all.skipped().forEach(console::warn);
   }
 
-  /** Who is told of alerts: as a configuration has it, or as usual where none is named. */
-  public static Routing routing(@Nullable Path file) throws BadInputException {
-    if (file == null) {
-      return Routing.usual();
-    }
+  /** Reads an Alertmanager configuration. */
+  public static Routing routing(Path file) throws BadInputException {
+    return routing(new SourceText(file.toString(), InputFiles.routingText(file)));
+  }
+
+  static Routing routing(SourceText file) throws BadInputException {
     try {
-      return Routing.read(file.toString(), InputFiles.routingText(file));
+      return Routing.read(file.name(), file.text());
     } catch (BadFileException e) {
       throw new BadInputException(e);
     }

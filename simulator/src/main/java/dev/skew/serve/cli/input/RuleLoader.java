@@ -13,7 +13,6 @@ import java.util.Set;
 
 /** Reads the files, directories and built-in names of a command line, each file once. */
 final class RuleLoader {
-  private static final int MAX_TOTAL_CHARACTERS = 32 << 20;
   private static final int MAX_LISTED = 5;
   private static final Set<FileKind> COMPANIONS =
       Set.of(FileKind.RULE_TESTS, FileKind.ROUTING, FileKind.PROFILE);
@@ -98,10 +97,10 @@ final class RuleLoader {
         return;
       }
       characters += text.length();
-      if (characters > MAX_TOTAL_CHARACTERS) {
+      if (characters > InputFiles.MAX_TOTAL_CHARACTERS) {
         throw new BadInputException(
             "%s: the rule files exceed %d characters in total; name fewer files"
-                .formatted(name, MAX_TOTAL_CHARACTERS));
+                .formatted(name, InputFiles.MAX_TOTAL_CHARACTERS));
       }
       entries.add(new RuleFiles.Entry(path, text, RuleFile.read(name, text, dialect)));
     } catch (BadFileException e) {

@@ -20,7 +20,7 @@ public final class RunbookFiles {
     List<String> problems = new ArrayList<>();
     for (Path file : own) {
       try {
-        String text = InputFiles.runbookText(file);
+        String text = InputFiles.text(file, BuiltIns.Kind.RUNBOOK, "a runbook");
         runbooks.add(Runbook.read(file.toString(), text, Shell::complaintOn));
       } catch (BadFileException e) {
         e.problems().forEach(each -> problems.add(each.toString()));

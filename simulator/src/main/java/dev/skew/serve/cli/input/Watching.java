@@ -2,7 +2,6 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.Nearest;
 import dev.skew.observe.alert.RulePack;
-import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
@@ -90,20 +89,9 @@ public final class Watching {
         new AlertingConfig(
             watchedBy.groups(),
             watchedBy.merged().skipped(),
-            routing(options, scenario, console),
+            options.routing(console),
             Set.copyOf(ignored));
     return config;
-  }
-
-  /** Reads the file of {@code --routing}, if there is one, and prints its notes. */
-  public static Optional<Routing> routing(
-      MonitoringOptions options, Scenario scenario, Console console) throws BadInputException {
-    if (options.routingPath() == null) {
-      return Optional.empty();
-    }
-    Routing routing = options.routing(scenario.model());
-    routing.notes().forEach(console::note);
-    return Optional.of(routing);
   }
 
   private static boolean concernsAlerts(Probe probe) {

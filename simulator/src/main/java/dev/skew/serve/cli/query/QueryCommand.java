@@ -134,7 +134,7 @@ public final class QueryCommand implements Callable<Integer> {
     if (options.routingPath() != null) {
       console.note("routing affects notifications, not query results");
     }
-    Telemetry telemetry = input(asked).open();
+    Telemetry telemetry = telemetry(asked);
     QueryAnswers answers = answers();
     int refused = 0;
     PromqlEngine engine =
@@ -160,7 +160,7 @@ public final class QueryCommand implements Callable<Integer> {
       throw new BadInputException(
           "--server cannot be combined with --scenario, --recording or --openmetrics");
     }
-    RemoteSandbox sandbox = remote.open(System.getenv(), console);
+    RemoteSandbox sandbox = remote.open(console);
     QueryAnswers answers = answers();
     for (String each : asked) {
       StringBuilder path = new StringBuilder("/prometheus-virtual/api/v1/");
@@ -218,7 +218,7 @@ public final class QueryCommand implements Callable<Integer> {
       return List.of(expression);
     }
     if (expression == null && expressions != null) {
-      return InputFiles.expressionsText(expressions)
+      return InputFiles.text(expressions, "a list of expressions")
           .lines()
           .filter(each -> !each.isBlank())
           .toList();
@@ -226,7 +226,7 @@ public final class QueryCommand implements Callable<Integer> {
     throw new BadInputException("specify either an expression or --expressions FILE");
   }
 
-  private Telemetry.Input input(List<String> asked) throws BadInputException {
+  private Telemetry telemetry(List<String> asked) throws BadInputException {
     if (openMetrics == null && !run.isNamed()) {
       throw new BadInputException(
           "no data source; specify --scenario, --recording, --openmetrics or --server");
@@ -238,8 +238,7 @@ public final class QueryCommand implements Callable<Integer> {
     if (openMetrics != null && run.hasTime()) {
       console.warn("--at is ignored with --openmetrics; use --time");
     }
-    Path file = openMetrics;
-    return () -> file == null ? scraped(asked) : stored(file);
+    return openMetrics == null ? scraped(asked) : stored(openMetrics);
   }
 
   /** The samples of a file, and the series that {@code --rules} derive from them. */
@@ -249,7 +248,9 @@ public final class QueryCommand implements Callable<Integer> {
       console.note(
           "stored samples keep their labels; only the profile's promql_mode and evaluation_interval apply");
     }
-    options.routing(Model.DEFAULT);
+    if (options.routingPath() != null) {
+      RuleFiles.routing(options.routingPath());
+    }
     Telemetry samples = new OpenMetricsFile(file).open();
     if (options.rulePaths().isEmpty()) {
       return samples;

@@ -114,9 +114,7 @@ public final class SqlCommand implements Callable<Integer> {
     }
     run.requireNoModel();
     JsonNode answer =
-        remote
-            .open(System.getenv(), console)
-            .post("/sql", Map.of("query", question, "values", values));
+        remote.open(console).post("/sql", Map.of("query", question, "values", values));
     new SqlResults(console).write(SqlJson.read(answer), format);
     return ExitCode.MET;
   }

@@ -124,8 +124,7 @@ public final class ForkCommand implements Callable<Integer> {
       throw new BadInputException("--server cannot be combined with --scenario or --recording");
     }
     source.requireNoModel();
-    return RecordingFile.read(
-            Path.of("the sandbox"), remote.open(System.getenv(), console).text("/recording"))
+    return RecordingFile.read(Path.of("the sandbox"), remote.open(console).text("/recording"))
         .open(services, console)
         .until(OptionalLong.empty());
   }
@@ -140,7 +139,7 @@ public final class ForkCommand implements Callable<Integer> {
     }
     JsonNode made =
         remote
-            .open(System.getenv(), console)
+            .open(console)
             .post(
                 "/forks",
                 Map.of(

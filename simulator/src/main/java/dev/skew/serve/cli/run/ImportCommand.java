@@ -17,6 +17,7 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
@@ -79,7 +80,10 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws BadInputException, BadFileException {
     boolean diverged = false;
     Timeline.Found found =
-        Timeline.read(file.toString(), InputFiles.timelineText(file), Instant.now());
+        Timeline.read(
+            file.toString(),
+            InputFiles.text(file, BuiltIns.Kind.TIMELINE, "a timeline"),
+            Instant.now());
     found.remarks().forEach(console.err()::println);
     List<Timeline> timelines = chosen(found.incidents());
     if (source.isNamed()) {

@@ -98,7 +98,7 @@ public final class ReplayCommand implements Callable<Integer> {
             : Optional.empty();
     Optional<Monitoring> monitoring =
         alerting.map(config -> new Monitoring(request, config.rules()));
-    try (RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.empty())) {
+    try (RunFiles files = RunFiles.open(trace, null)) {
       List<RunListener> listeners =
           files.and(new RunProgress(console, endNanos, services.wallNanos()));
       listeners.add(comparison);

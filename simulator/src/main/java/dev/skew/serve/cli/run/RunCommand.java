@@ -176,7 +176,7 @@ public final class RunCommand implements Callable<Integer> {
             ? Optional.of(watching.overview(request, monitoring))
             : Optional.empty();
     RunFiles.requireWritable(file.file(), outputs());
-    RunFiles files = RunFiles.open(Optional.ofNullable(trace), Optional.ofNullable(record));
+    RunFiles files = RunFiles.open(trace, record);
     FinishedRun run;
     try (files) {
       files.beginRecording(

@@ -62,10 +62,10 @@ final class RunFiles implements Closeable {
     }
   }
 
-  static RunFiles open(Optional<Path> trace, Optional<Path> record) throws BadInputException {
+  static RunFiles open(@Nullable Path trace, @Nullable Path record) throws BadInputException {
     return new RunFiles(
-        trace.isPresent() ? openTrace(trace.get()) : null,
-        record.isPresent() ? openRecording(record.get()) : null);
+        trace == null ? null : new TraceFile(writer(trace)),
+        record == null ? null : writer(record));
   }
 
   /** What watches the run for these files, and one more. */
@@ -126,15 +126,7 @@ final class RunFiles implements Closeable {
     }
   }
 
-  private static TraceFile openTrace(Path file) throws BadInputException {
-    try {
-      return new TraceFile(Files.newBufferedWriter(file));
-    } catch (IOException e) {
-      throw cannotWrite(file, e);
-    }
-  }
-
-  private static Writer openRecording(Path file) throws BadInputException {
+  private static Writer writer(Path file) throws BadInputException {
     try {
       return Files.newBufferedWriter(file);
     } catch (IOException e) {

@@ -19,7 +19,6 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.cli.input.ScenarioFile;
-import dev.skew.serve.cli.input.Watching;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -182,7 +181,7 @@ public final class SearchCommand implements Callable<Integer> {
         grace.sinceStart(),
         runs,
         seed,
-        Watching.routing(monitoring, file.scenario(), console));
+        monitoring.routing(console));
   }
 
   private SearchResult search(SearchRequest request, ScenarioFile file, int threads)

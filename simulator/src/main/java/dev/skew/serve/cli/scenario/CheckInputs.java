@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads the files and directories of {@code skew check}, each file once. */
 final class CheckInputs {
 
-  private static final int MAX_TOTAL_CHARACTERS = 32 << 20;
-
   /** A file of no other kind is taken for a scenario, which in a directory needs evidence. */
   private static final Pattern SCENARIO_KEY =
       Pattern.compile("^(topology|timeline|expect) *:", Pattern.MULTILINE);
@@ -81,10 +79,10 @@ final class CheckInputs {
       inputs.add(input);
       characters += input.text().length();
     }
-    if (characters > MAX_TOTAL_CHARACTERS) {
+    if (characters > InputFiles.MAX_TOTAL_CHARACTERS) {
       throw new BadInputException(
           "%s: the files exceed %d characters in total; name fewer files"
-              .formatted(input.file(), MAX_TOTAL_CHARACTERS));
+              .formatted(input.file(), InputFiles.MAX_TOTAL_CHARACTERS));
     }
   }
 

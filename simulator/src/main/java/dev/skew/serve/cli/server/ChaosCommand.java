@@ -36,8 +36,7 @@ public final class ChaosCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BadInputException {
     String line = "chaos " + String.join(" ", words);
-    JsonNode done =
-        remote.open(System.getenv(), console).post("/commands", Map.of("command", line));
+    JsonNode done = remote.open(console).post("/commands", Map.of("command", line));
     for (JsonNode each : done.path("outcome")) {
       String nodes = each.path("nodes").asText();
       String told = each.path("reason").asText(each.path("answer").asText(nodes));

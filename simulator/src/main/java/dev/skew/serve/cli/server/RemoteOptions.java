@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import java.net.URI;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -39,25 +38,23 @@ public final class RemoteOptions {
   }
 
   /** The sandbox that is meant. */
-  public RemoteSandbox open(Map<String, String> environment, Console console)
-      throws BadInputException {
-    String id = sandbox == null ? environment.get("SKEW_SANDBOX") : sandbox;
-    RemoteSandbox whole = openServer(environment, console);
+  public RemoteSandbox open(Console console) throws BadInputException {
+    String id = sandbox == null ? System.getenv("SKEW_SANDBOX") : sandbox;
+    RemoteSandbox whole = openServer(console);
     return whole.inside(id == null ? only(whole) : id);
   }
 
   /** The server alone, for what is about no sandbox. */
-  public RemoteSandbox openServer(Map<String, String> environment, Console console)
-      throws BadInputException {
+  public RemoteSandbox openServer(Console console) throws BadInputException {
     URI address = server;
     if (address == null) {
-      address = URI.create(environment.getOrDefault("SKEW_SERVER", USUAL_SERVER));
+      address = URI.create(System.getenv().getOrDefault("SKEW_SERVER", USUAL_SERVER));
     }
     if (address.getHost() == null) {
       throw new BadInputException(
           "--server must be a URL such as " + USUAL_SERVER + ", got " + address);
     }
-    String shown = token == null ? environment.getOrDefault("SKEW_TOKEN", "") : token;
+    String shown = token == null ? System.getenv().getOrDefault("SKEW_TOKEN", "") : token;
     return new RemoteSandbox(address, shown, "", text -> warnOnce(text, console));
   }
 
