@@ -50,6 +50,11 @@ public final class ReplayComparison implements RunListener {
     return Optional.ofNullable(difference);
   }
 
+  /** The first checkpoint that was not reproduced. Requires that there is one. */
+  public Checkpoint firstUnmatched() {
+    return expected.get(compared);
+  }
+
   /** Two checkpoints that should have been equal. */
   public record Difference(Checkpoint recorded, Checkpoint replayed) {}
 }

@@ -1,17 +1,12 @@
 package dev.skew.serve.result;
 
+import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.simulation.Checkpoint;
 
 /** Describes where a replay differs from the stored history. */
 public final class DivergenceText {
 
   private DivergenceText() {}
-
-  /** A sentence about a stored checkpoint that lies after the end of the replay. */
-  public static String notReached(Checkpoint recorded) {
-    return "replay diverged at %s: the replay ended before this checkpoint"
-        .formatted(Words.clock(recorded.atNanos()));
-  }
 
   /** A sentence about the first pair of checkpoints that differ. */
   public static String of(Checkpoint recorded, Checkpoint replayed) {
@@ -22,5 +17,18 @@ public final class DivergenceText {
             Words.count(recorded.events(), "event"),
             replayed.hash(),
             Words.count(replayed.events(), "event"));
+  }
+
+  /**
+   * Describes the first recorded checkpoint that the replay missed or reached with another hash.
+   */
+  public static String of(ReplayComparison comparison) {
+    Checkpoint recorded = comparison.firstUnmatched();
+    return comparison
+        .difference()
+        .map(first -> of(recorded, first.replayed()))
+        .orElse(
+            "replay diverged at %s: the replay ended before this checkpoint"
+                .formatted(Words.clock(recorded.atNanos())));
   }
 }

@@ -2,7 +2,10 @@ package dev.skew.serve.cli.console;
 
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.result.FinishedRun;
 import dev.skew.system.etcd.fidelity.FidelityReport;
 import dev.skew.system.etcd.fidelity.RecordingFolder;
 import java.util.function.Consumer;
@@ -43,5 +46,11 @@ public record Services(
   public interface Study {
 
     FidelityReport run(RecordingFolder folder, int seeds, int jobs, Consumer<String> progress);
+  }
+
+  /** Runs a simulation and measures its wall time. */
+  public FinishedRun run(RunRequest request, RunListener listener) {
+    long beganNanos = wallNanos.getAsLong();
+    return new FinishedRun(runner.run(request, listener), wallNanos.getAsLong() - beganNanos);
   }
 }

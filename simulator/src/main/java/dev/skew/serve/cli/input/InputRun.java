@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.SourceText;
@@ -22,28 +23,19 @@ public final class InputRun {
   private final String name;
   private final RunRequest request;
   private final List<Checkpoint> expected;
-  private final List<SourceText> rules;
-  private final Optional<SourceText> routing;
-  private final List<String> ignoredAlerts;
+  private final Optional<Recording> recording;
   private final ReplayComparison comparison;
   private final AtomicBoolean replayed = new AtomicBoolean();
 
   /** A run of a scenario file, which cannot diverge. */
   public InputRun(RunRequest request) {
-    this("", request, List.of(), List.of(), Optional.empty(), List.of());
+    this("", request, List.of(), Optional.empty());
   }
 
   /** A recorded run. Messages refer to it by {@code name}. */
   InputRun(
-      String name,
-      RunRequest request,
-      List<Checkpoint> expected,
-      List<SourceText> rules,
-      Optional<SourceText> routing,
-      List<String> ignoredAlerts) {
-    this.ignoredAlerts = ignoredAlerts;
-    this.routing = routing;
-    this.rules = rules;
+      String name, RunRequest request, List<Checkpoint> expected, Optional<Recording> recording) {
+    this.recording = recording;
     this.name = name;
     this.request = request;
     this.expected = expected;
@@ -56,17 +48,17 @@ public final class InputRun {
 
   /** The rule files of the recording; empty for the built-in rules. */
   List<SourceText> rules() {
-    return rules;
+    return recording.map(Recording::rules).orElse(List.of());
   }
 
   /** The Alertmanager configuration of the recording. */
   Optional<SourceText> routing() {
-    return routing;
+    return recording.flatMap(Recording::routing);
   }
 
   /** The alerts that did not count as pages in the recorded run. */
   List<String> ignoredAlerts() {
-    return ignoredAlerts;
+    return recording.map(Recording::ignoredAlerts).orElse(List.of());
   }
 
   public InputRun withProfile(MonitoringProfile profile) {
@@ -74,9 +66,7 @@ public final class InputRun {
         name,
         request.withScenario(request.scenario().withMonitoring(profile)),
         expected,
-        rules,
-        routing,
-        ignoredAlerts);
+        recording);
   }
 
   public long endNanos() {
@@ -90,9 +80,7 @@ public final class InputRun {
         name,
         new RunRequest(request.scenario(), request.seed(), request.commands(), untilNanos),
         newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos),
-        rules,
-        routing,
-        ignoredAlerts);
+        recording);
   }
 
   /** A run has a checkpoint at each whole second, and one at its end that other runs lack. */
@@ -134,13 +122,7 @@ public final class InputRun {
     if (comparison.isEqual()) {
       return false;
     }
-    String text =
-        comparison
-            .difference()
-            .map(first -> DivergenceText.of(first.recorded(), first.replayed()))
-            .orElseGet(
-                () -> DivergenceText.notReached(expected.get(comparison.equalCheckpoints())));
-    console.err().println(name + ": " + text);
+    console.err().println(name + ": " + DivergenceText.of(comparison));
     return true;
   }
 }

@@ -16,6 +16,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A recording that somebody wants to have again.
@@ -80,8 +81,6 @@ public record RecordingFile(Path file, Recording recording) {
         file.toString(),
         request(services.parser()),
         recording.checkpoints(),
-        recording.rules(),
-        recording.routing(),
-        recording.ignoredAlerts());
+        Optional.of(recording));
   }
 }

@@ -56,14 +56,15 @@ public final class WhichRun {
 
   /** Like {@link #live}, for commands that need only telemetry. Returns the end time of the run. */
   public static long observe(
-      RunRequest request, RunListener listener, Services services, Console console) {
+      InputRun input, RunListener listener, Services services, Console console) {
+    RunRequest request = input.request();
     RunRequest unmeasured =
         new RunRequest(
             request.scenario().withoutMeasuredExpectations(),
             request.seed(),
             request.commands(),
             request.untilNanos());
-    return live(unmeasured, listener, services, console).virtualNanos();
+    return live(unmeasured, input.comparing(request, listener), services, console).virtualNanos();
   }
 
   /** Lives through a run while somebody listens, and shows how far it is. */

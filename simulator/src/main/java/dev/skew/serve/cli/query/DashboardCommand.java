@@ -91,8 +91,7 @@ public final class DashboardCommand implements Callable<Integer> {
     List<Trend.Run> runs = new ArrayList<>(earlier.live(request, run, services, console));
     Monitoring monitoring =
         new Monitoring(request, alerting.map(AlertingConfig::rules).orElse(List.of()));
-    long atNanos =
-        WhichRun.observe(request, input.comparing(request, monitoring), services, console);
+    long atNanos = WhichRun.observe(input, monitoring, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     long atMillis = monitoring.millisAt(atNanos);

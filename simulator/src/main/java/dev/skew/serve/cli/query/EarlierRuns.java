@@ -49,10 +49,8 @@ final class EarlierRuns {
     List<Trend.Run> lived = new ArrayList<>();
     for (Map.Entry<String, InputRun> each : requests(run, which, services, console).entrySet()) {
       InputRun input = each.getValue().withProfile(run.scenario().monitoring());
-      RunRequest request = input.request();
-      Monitoring monitoring = new Monitoring(request, List.of());
-      long atNanos =
-          WhichRun.observe(request, input.comparing(request, monitoring), services, console);
+      Monitoring monitoring = new Monitoring(input.request(), List.of());
+      long atNanos = WhichRun.observe(input, monitoring, services, console);
       diverged |= input.reportDivergence(services, console);
       lived.add(
           new Trend.Run(

@@ -291,8 +291,7 @@ public final class QueryCommand implements Callable<Integer> {
         options.customizesAlerting(input) || asked.stream().anyMatch(QueryCommand::readsRuleOutput);
     Monitoring monitoring =
         new Monitoring(request, needsRules ? options.alerting(input, console).rules() : List.of());
-    long endNanos =
-        WhichRun.observe(request, input.comparing(request, monitoring), services, console);
+    long endNanos = WhichRun.observe(input, monitoring, services, console);
     diverged = input.reportDivergence(services, console);
     return new Telemetry(
         monitoring.series(), monitoring.millisAt(0), monitoring.millisAt(endNanos));

@@ -5,7 +5,6 @@ import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.rehearse.monitor.SiteRecorder;
-import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
@@ -88,9 +87,9 @@ public final class SqlCommand implements Callable<Integer> {
       return askServer(question);
     }
     InputRun input = run.open(services, console);
-    RunRequest request = input.request();
-    SiteRecorder recorder = new SiteRecorder(request.scenario());
-    WhichRun.observe(request, input.comparing(request, recorder), services, console);
+
+    SiteRecorder recorder = new SiteRecorder(input.request().scenario());
+    WhichRun.observe(input, recorder, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
     try (SqlDatabase database =

@@ -4,9 +4,7 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
@@ -104,11 +102,9 @@ public final class ReplayCommand implements Callable<Integer> {
       listeners.add(comparison);
       monitoring.ifPresent(listeners::add);
       alerting.ifPresent(listeners::add);
-      long beganNanos = services.wallNanos().getAsLong();
-      Report report = services.runner().run(request, new Listeners(listeners));
-      FinishedRun run = new FinishedRun(report, services.wallNanos().getAsLong() - beganNanos);
+      FinishedRun run = services.run(request, new Listeners(listeners));
       return monitoring
-          .map(each -> run.with(each.alerts(alerting.orElseThrow(), report.virtualNanos())))
+          .map(each -> run.with(each.alerts(alerting.orElseThrow(), run.report().virtualNanos())))
           .orElse(run);
     } finally {
       console.clearLive();
@@ -124,18 +120,10 @@ public final class ReplayCommand implements Callable<Integer> {
     String verdict =
         comparison.isEqual()
             ? console.paint(Console.Paint.GOOD, "replay matches the recording")
-            : console.paint(Console.Paint.WORST, difference(recording, comparison));
+            : console.paint(Console.Paint.WORST, DivergenceText.of(comparison));
     String matched = Words.count(comparison.equalCheckpoints(), "checkpoint");
     console.out().println();
     console.out().println(verdict + " (" + matched + " verified)");
-  }
-
-  private static String difference(Recording recording, ReplayComparison comparison) {
-    Checkpoint expected = recording.checkpoints().get(comparison.equalCheckpoints());
-    return comparison
-        .difference()
-        .map(first -> DivergenceText.of(expected, first.replayed()))
-        .orElseGet(() -> DivergenceText.notReached(expected));
   }
 
   private void json(FinishedRun run, Recording recording, ReplayComparison comparison) {
@@ -149,7 +137,7 @@ public final class ReplayCommand implements Callable<Integer> {
           json.writeBooleanField("whole", recording.flaw().isEmpty());
           json.writeStringField("recordedBy", recording.version());
           if (!comparison.isEqual()) {
-            json.writeStringField("difference", difference(recording, comparison));
+            json.writeStringField("difference", DivergenceText.of(comparison));
           }
           json.writeEndObject();
         });

@@ -193,7 +193,7 @@ public final class RunCommand implements Callable<Integer> {
       warnings.ifPresent(listeners::add);
       overview.ifPresent(listeners::add);
       listeners.add(judging);
-      run = finished(request, new Listeners(listeners));
+      run = services.run(request, new Listeners(listeners));
       files.end();
     }
     console.clearLive();
@@ -259,7 +259,7 @@ public final class RunCommand implements Callable<Integer> {
       progress.show();
       new Sweep(range, threads)
           .run(
-              seed -> finished(request(file, seed), judging),
+              seed -> services.run(request(file, seed), judging),
               run -> {
                 output.add(run);
                 progress.show();
@@ -270,12 +270,6 @@ public final class RunCommand implements Callable<Integer> {
       forget(sayWhatIsKnown);
     }
     return summary.isMet() ? ExitCode.MET : ExitCode.FAILED;
-  }
-
-  private FinishedRun finished(RunRequest request, RunListener listener) {
-    long beganNanos = services.wallNanos().getAsLong();
-    return new FinishedRun(
-        services.runner().run(request, listener), services.wallNanos().getAsLong() - beganNanos);
   }
 
   private String replayCommand() {
