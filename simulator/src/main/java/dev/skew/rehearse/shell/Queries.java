@@ -217,23 +217,24 @@ public final class Queries {
     if (answer.rows().isEmpty()) {
       return "Empty set\n";
     }
-    return answer.isVertical() ? vertical(answer) : table(answer);
+    return answer.isVertical() ? String.join("\n", vertical(answer)) + "\n" : table(answer);
   }
 
   /** As MySQL's client answers {@code \G}. */
-  private static String vertical(SqlAnswer answer) {
+  /** The lines of an answer in the vertical format of MySQL. */
+  public static List<String> vertical(SqlAnswer answer) {
     int width = answer.columns().stream().mapToInt(each -> each.name().length()).max().orElse(0);
     String stars = "*".repeat(27);
-    StringBuilder out = new StringBuilder();
+    List<String> lines = new ArrayList<>();
     for (int row = 0; row < answer.rows().size(); row++) {
-      out.append("%s %d. row %s\n".formatted(stars, row + 1, stars));
+      lines.add("%s %d. row %s".formatted(stars, row + 1, stars));
       for (int i = 0; i < answer.columns().size(); i++) {
         String name = answer.columns().get(i).name();
-        out.append(" ".repeat(width - name.length())).append(name).append(": ");
-        out.append(shown(answer.rows().get(row).get(i))).append('\n');
+        String value = shown(answer.rows().get(row).get(i));
+        lines.add(" ".repeat(width - name.length()) + name + ": " + value);
       }
     }
-    return out.toString();
+    return lines;
   }
 
   /** As MySQL's client draws it: numbers to the right, all else to the left. */
@@ -271,7 +272,7 @@ public final class Queries {
   }
 
   /** On one line, whatever is in it. */
-  private static String shown(@Nullable Object value) {
+  public static String shown(@Nullable Object value) {
     return value == null ? "NULL" : value.toString().replaceAll("\\p{Cntrl}", " ");
   }
 }

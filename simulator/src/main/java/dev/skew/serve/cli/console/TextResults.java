@@ -124,19 +124,18 @@ public final class TextResults implements Results {
     }
     out.println();
     out.println("Timeline");
-    timeline.forEach(this::timelineLine);
+    timeline.forEach(
+        each -> out.printf("  %11s  %s%n", Words.clock(each.atNanos()), marked(console, each)));
   }
 
-  private void timelineLine(TimelineEntry entry) {
-    out.printf(
-        "  %11s  %s%n",
-        Words.clock(entry.atNanos()),
-        switch (entry.level()) {
-          case NOTE -> "  " + entry.text();
-          case FAULT -> console.paint(Paint.BAD, "! " + entry.text());
-          case HEAL -> console.paint(Paint.GOOD, "+ " + entry.text());
-          case VIOLATION -> console.paint(Paint.WORST, "X " + entry.text());
-        });
+  /** The text of an entry, after the mark of its level. */
+  public static String marked(Console console, TimelineEntry entry) {
+    return switch (entry.level()) {
+      case NOTE -> "  " + entry.text();
+      case FAULT -> console.paint(Paint.BAD, "! " + entry.text());
+      case HEAL -> console.paint(Paint.GOOD, "+ " + entry.text());
+      case VIOLATION -> console.paint(Paint.WORST, "X " + entry.text());
+    };
   }
 
   public void alerts(AlertHistory alerts) {

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.query;
 import dev.skew.observe.sql.CsvText;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
+import dev.skew.rehearse.shell.Queries;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.SqlJson;
 import dev.skew.serve.result.Words;
@@ -33,7 +34,7 @@ final class SqlResults {
 
   private void text(SqlAnswer answer) {
     if (answer.isVertical()) {
-      vertical(answer);
+      Queries.vertical(answer).forEach(line -> out.println(line.stripTrailing()));
     } else {
       table(answer);
     }
@@ -46,7 +47,7 @@ final class SqlResults {
   private void table(SqlAnswer answer) {
     List<List<String>> lines = new ArrayList<>();
     lines.add(answer.columns().stream().map(Column::name).toList());
-    answer.rows().forEach(row -> lines.add(row.stream().map(SqlResults::shown).toList()));
+    answer.rows().forEach(row -> lines.add(row.stream().map(Queries::shown).toList()));
     List<Integer> widths = new ArrayList<>();
     for (int i = 0; i < answer.columns().size(); i++) {
       int column = i;
@@ -68,26 +69,6 @@ final class SqlResults {
       line.append(isNumber ? space + cells.get(i) : cells.get(i) + space);
     }
     return line.toString().stripTrailing();
-  }
-
-  /** As {@code \G} of MySQL's client. */
-  private void vertical(SqlAnswer answer) {
-    int width =
-        answer.columns().stream().mapToInt(column -> column.name().length()).max().orElse(0);
-    String stars = "*".repeat(27);
-    for (int row = 0; row < answer.rows().size(); row++) {
-      out.println(stars + " " + (row + 1) + ". row " + stars);
-      for (int i = 0; i < answer.columns().size(); i++) {
-        String name = answer.columns().get(i).name();
-        String value = shown(answer.rows().get(row).get(i));
-        out.println((" ".repeat(width - name.length()) + name + ": " + value).stripTrailing());
-      }
-    }
-  }
-
-  /** A value on one line, whatever is in it. */
-  private static String shown(@Nullable Object value) {
-    return value == null ? "NULL" : value.toString().replaceAll("\\p{Cntrl}", " ");
   }
 
   private void json(SqlAnswer answer) {

@@ -2,7 +2,6 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
-import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.TimedCommand;
@@ -119,7 +118,7 @@ final class ForkText {
   private void criteria(List<Criterion> base, List<Criterion> forked) {
     title("Success criteria");
     for (int i = 0; i < base.size(); i++) {
-      row(word(base.get(i).judgement()), word(forked.get(i).judgement()), base.get(i).title());
+      row(ReportText.status(base.get(i)), ReportText.status(forked.get(i)), base.get(i).title());
     }
   }
 
@@ -162,15 +161,7 @@ final class ForkText {
   }
 
   private static String word(boolean isMet) {
-    return word(isMet ? Judgement.MET : Judgement.NOT_MET);
-  }
-
-  private static String word(Judgement judgement) {
-    return switch (judgement) {
-      case MET -> "met";
-      case NOT_MET -> "NOT MET";
-      case NOT_APPLICABLE -> "n/a";
-    };
+    return isMet ? "met" : "NOT MET";
   }
 
   private static String amount(String name, @Nullable Number value) {

@@ -251,18 +251,19 @@ public final class RunCommand implements Callable<Integer> {
       throws BadInputException, Sweep.RunFailedException, InterruptedException {
     RunListener judging = watching.read(file.scenario(), console);
     SweepSummary summary = new SweepSummary(range.count());
-    SweepOutput output = new SweepOutput(format.results(console, replayCommand()), summary);
-    SweepProgress progress = new SweepProgress(console, summary, services.wallNanos());
+    SweepOutput output =
+        new SweepOutput(
+            format.results(console, replayCommand()), summary, console, services.wallNanos());
     Thread sayWhatIsKnown = new Thread(output::close, "interrupted");
     Runtime.getRuntime().addShutdownHook(sayWhatIsKnown);
     try {
-      progress.show();
+      output.showProgress();
       new Sweep(range, threads)
           .run(
               seed -> services.run(request(file, seed), judging),
               run -> {
                 output.add(run);
-                progress.show();
+                output.showProgress();
                 return !console.out().checkError();
               });
     } finally {

@@ -7,6 +7,7 @@ import dev.skew.rehearse.search.SilentAlert;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.input.Watching;
 import dev.skew.serve.result.Words;
 import java.io.PrintStream;
@@ -144,15 +145,7 @@ final class SearchText {
   }
 
   private void line(TimelineEntry entry) {
-    out.printf(
-        "   %9s  %s%n",
-        Words.clock(entry.atNanos()),
-        switch (entry.level()) {
-          case NOTE -> "  " + entry.text();
-          case FAULT -> console.paint(Paint.BAD, "! " + entry.text());
-          case HEAL -> console.paint(Paint.GOOD, "+ " + entry.text());
-          case VIOLATION -> console.paint(Paint.WORST, "X " + entry.text());
-        });
+    out.printf("   %9s  %s%n", Words.clock(entry.atNanos()), TextResults.marked(console, entry));
   }
 
   private void silent(List<SilentAlert> alerts) {
