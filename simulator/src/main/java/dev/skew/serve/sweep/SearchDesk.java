@@ -1,6 +1,5 @@
 package dev.skew.serve.sweep;
 
-import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sandbox.Sent;
 import dev.skew.serve.sweep.JobStore.Resource;
 import dev.skew.serve.sweep.JobStore.Row;
@@ -9,14 +8,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
 /** Knows how far one search is, while a worker is busy with it. */
-final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
+final class SearchDesk {
 
   sealed interface Command {}
 
@@ -27,12 +23,9 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
   record Cancel(ActorRef<JobReply> replyTo) implements Command, Sent {}
 
   /** The worker knows more. */
-  record Known(SearchProgress progress) implements Command {}
+  record Known(JobReply status) implements Command {}
 
-  private final AtomicBoolean isWanted;
-  private final Consumer<List<Row>> onFinished;
-  private final MonitoringNotes notes;
-  private SearchProgress progress;
+  private SearchDesk() {}
 
   /**
    * Begins to know.
@@ -40,24 +33,24 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
    * @param isWanted is looked at by the worker
    */
   static Behavior<Command> create(
-      SearchProgress first,
-      MonitoringNotes notes,
-      AtomicBoolean isWanted,
-      Consumer<List<Row>> onFinished) {
-    return Behaviors.setup(context -> new SearchDesk(context, first, notes, isWanted, onFinished));
-  }
-
-  private SearchDesk(
-      ActorContext<Command> context,
-      SearchProgress first,
-      MonitoringNotes notes,
-      AtomicBoolean isWanted,
-      Consumer<List<Row>> onFinished) {
-    super(context);
-    this.progress = first;
-    this.notes = notes;
-    this.isWanted = isWanted;
-    this.onFinished = onFinished;
+      JobReply status, AtomicBoolean isWanted, Consumer<List<Row>> onFinished) {
+    return Behaviors.receive(Command.class)
+        .onMessage(Ask.class, ask -> answer(ask.replyTo(), status))
+        .onMessage(
+            Cancel.class,
+            cancel -> {
+              isWanted.set(false);
+              return answer(cancel.replyTo(), status);
+            })
+        .onMessage(
+            Known.class,
+            known -> {
+              if (known.status().finished()) {
+                onFinished.accept(List.of(Row.of(Resource.STATUS, known.status().body())));
+              }
+              return create(known.status(), isWanted, onFinished);
+            })
+        .build();
   }
 
   /** Where one search is found, from any server. */
@@ -65,30 +58,8 @@ final class SearchDesk extends AbstractBehavior<SearchDesk.Command> {
     return ServiceKey.create(Command.class, "search " + id);
   }
 
-  @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Ask.class, ask -> answer(ask.replyTo()))
-        .onMessage(Cancel.class, this::onCancel)
-        .onMessage(Known.class, this::onKnown)
-        .build();
-  }
-
-  private Behavior<Command> answer(ActorRef<JobReply> replyTo) {
-    replyTo.tell(new JobReply(progress.isOver(), JobJson.of(progress, notes)));
-    return this;
-  }
-
-  private Behavior<Command> onCancel(Cancel cancel) {
-    isWanted.set(false);
-    return answer(cancel.replyTo());
-  }
-
-  private Behavior<Command> onKnown(Known known) {
-    progress = known.progress();
-    if (progress.isOver()) {
-      onFinished.accept(List.of(Row.of(Resource.STATUS, JobJson.of(progress, notes))));
-    }
-    return this;
+  private static Behavior<Command> answer(ActorRef<JobReply> replyTo, JobReply status) {
+    replyTo.tell(status);
+    return Behaviors.same();
   }
 }

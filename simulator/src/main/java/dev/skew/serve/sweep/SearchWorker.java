@@ -10,6 +10,7 @@ import dev.skew.rehearse.search.SearchJson;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -23,26 +24,48 @@ final class SearchWorker {
   private SearchWorker() {}
 
   /**
-   * A search to do.
+   * A search as it was requested.
    *
    * @param order as it was given, as JSON
+   */
+  record Job(
+      String id, String order, SearchRequest request, Scenario scenario, MonitoringNotes notes) {
+
+    /**
+     * The status document.
+     *
+     * @param problem why nothing can be found; null where something can
+     * @param result null before the search begins
+     */
+    JobReply status(boolean isOver, @Nullable String problem, @Nullable SearchResult result) {
+      JsonText.Content fields =
+          json -> {
+            json.writeStringField("id", id);
+            json.writeNumberField("model", scenario.model().number());
+            json.writeFieldName("order");
+            json.writeRawValue(order);
+            json.writeNumberField("runs", request.runs());
+            notes.writeTo(json);
+            json.writeBooleanField("over", isOver);
+            json.writeStringField("problem", problem);
+            json.writeFieldName("result");
+            json.writeRawValue(
+                result == null ? "null" : JsonText.object(out -> SearchJson.write(out, result)));
+          };
+      return new JobReply(isOver, JsonText.object(fields));
+    }
+  }
+
+  /**
+   * A search to do.
+   *
    * @param isWanted until somebody says no
    * @param desk that is told what is known
    */
-  record Work(
-      String id,
-      String order,
-      SearchRequest request,
-      Scenario scenario,
-      AtomicBoolean isWanted,
-      ActorRef<SearchDesk.Command> desk) {
+  record Work(Job job, AtomicBoolean isWanted, ActorRef<SearchDesk.Command> desk) {
 
     private void tell(boolean isOver, @Nullable String problem, @Nullable SearchResult result) {
-      String json = result == null ? null : json(result);
-      desk.tell(
-          new SearchDesk.Known(
-              new SearchProgress(
-                  id, scenario.model().number(), order, request.runs(), isOver, problem, json)));
+      desk.tell(new SearchDesk.Known(job.status(isOver, problem, result)));
     }
   }
 
@@ -64,8 +87,8 @@ final class SearchWorker {
     try {
       SearchResult result =
           Search.run(
-              work.request(),
-              work.scenario(),
+              work.job().request(),
+              work.job().scenario(),
               new Simulation(),
               Crew.ALONE,
               soFar -> {
@@ -79,9 +102,5 @@ final class SearchWorker {
       work.tell(true, "the search failed with an internal error; see the server log", null);
       throw e;
     }
-  }
-
-  private static String json(SearchResult result) {
-    return JsonText.object(json -> SearchJson.write(json, result));
   }
 }

@@ -36,14 +36,11 @@ public final class Searches {
   public CompletionStage<?> begin(
       String id, String order, SearchRequest request, Scenario scenario, MonitoringNotes notes) {
     AtomicBoolean isWanted = new AtomicBoolean(true);
-    SearchProgress first =
-        new SearchProgress(id, scenario.model().number(), order, request.runs(), false, null, null);
+    SearchWorker.Job job = new SearchWorker.Job(id, order, request, scenario, notes);
     return jobs.begin(
             SearchDesk.keyOf(id),
-            onFinished -> SearchDesk.create(first, notes, isWanted, onFinished))
-        .thenAccept(
-            desk ->
-                worker.tell(new SearchWorker.Work(id, order, request, scenario, isWanted, desk)));
+            onFinished -> SearchDesk.create(job.status(false, null, null), isWanted, onFinished))
+        .thenAccept(desk -> worker.tell(new SearchWorker.Work(job, isWanted, desk)));
   }
 
   public CompletionStage<String> progress(String id) {

@@ -1,11 +1,16 @@
 package dev.skew.serve.sweep;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.ledger.Ledger;
+import dev.skew.rehearse.ledger.LedgerJson;
 import dev.skew.rehearse.ledger.Toll;
+import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.Sent;
 import dev.skew.serve.sweep.JobStore.Query;
 import dev.skew.serve.sweep.JobStore.Resource;
 import dev.skew.serve.sweep.JobStore.Row;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -147,22 +151,34 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
     return advance();
   }
 
-  private SweepProgress progress() {
-    long failed = runs.values().stream().filter(run -> !run.passed()).count();
-    OptionalLong first =
-        runs.values().stream().filter(run -> !run.passed()).mapToLong(SeedRun::seed).findFirst();
-    return new SweepProgress(
-        order.id(),
-        order.workloads().get(0).model(),
-        order.workloads().get(0).file(),
-        (order.lastSeed() - order.firstSeed() + 1) * order.workloads().size(),
-        runs.size(),
-        failed,
-        first.isPresent() ? first.getAsLong() : null,
-        isOver);
+  private void writeStatus(JsonGenerator json) throws IOException {
+    Workload workload = order.workloads().get(0);
+    List<SeedRun> failed = runs.values().stream().filter(run -> !run.passed()).toList();
+    json.writeStringField("id", order.id());
+    json.writeNumberField("model", workload.model());
+    json.writeStringField("scenario", workload.file());
+    json.writeNumberField("seeds", order.runs());
+    json.writeNumberField("done", runs.size());
+    json.writeNumberField("failed", failed.size());
+    json.writeObjectField("firstFailingSeed", failed.isEmpty() ? null : failed.get(0).seed());
+    json.writeBooleanField("over", isOver);
+    monitoring(json, workload.monitoring());
+    order.notes().writeTo(json);
   }
 
-  private TradeProgress price() {
+  private static void monitoring(JsonGenerator json, MonitoringFiles files) throws IOException {
+    if (!files.rules().isEmpty()) {
+      json.writeObjectField("rules", files.sources());
+    }
+    if (!files.routing().isEmpty()) {
+      json.writeStringField("routing", files.routing());
+    }
+    if (!files.profile().isEmpty()) {
+      json.writeStringField("profile", files.profile());
+    }
+  }
+
+  private void writePrice(JsonGenerator json) throws IOException {
     List<Toll> without = new ArrayList<>();
     List<Toll> with = new ArrayList<>();
     Long stopped = null;
@@ -178,18 +194,26 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
         }
       }
     }
+    json.writeStringField("id", order.id());
+    json.writeNumberField("model", order.workloads().get(0).model());
+    json.writeNumberField("runs", order.runs());
+    json.writeNumberField("done", runs.size());
+    json.writeBooleanField("over", isOver);
+    json.writeObjectField("stoppedSeed", stopped);
     Trade trade = order.trade();
-    Ledger ledger =
-        trade == null || with.size() < 2
-            ? null
-            : Ledger.of(trade.decision(), trade.duration(), without, with);
-    return new TradeProgress(progress(), ledger, stopped);
+    if (trade == null || with.size() < 2) {
+      json.writeNullField("ledger");
+    } else {
+      json.writeObjectFieldStart("ledger");
+      LedgerJson.write(json, Ledger.of(trade.decision(), trade.duration(), without, with));
+      json.writeEndObject();
+    }
   }
 
   private Stream<Row> rows(Resource resource) {
     return switch (resource) {
-      case STATUS -> Stream.of(Row.of(resource, JobJson.of(progress(), order)));
-      case LEDGER -> Stream.of(Row.of(resource, JobJson.of(price())));
+      case STATUS -> Stream.of(Row.of(resource, JsonText.object(this::writeStatus)));
+      case LEDGER -> Stream.of(Row.of(resource, JsonText.object(this::writePrice)));
       case SCENARIO -> Stream.of(Row.of(resource, order.workloads().get(0).text()));
       case RUNS -> runs.values().stream().map(run -> new Row(resource, !run.passed(), run.json()));
     };

@@ -28,4 +28,8 @@ record SweepOrder(
   long[] seeds() {
     return LongStream.rangeClosed(firstSeed, lastSeed).toArray();
   }
+
+  long runs() {
+    return (lastSeed - firstSeed + 1) * workloads.size();
+  }
 }

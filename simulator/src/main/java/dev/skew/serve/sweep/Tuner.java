@@ -1,9 +1,13 @@
 package dev.skew.serve.sweep;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.serve.sandbox.Sent;
 import dev.skew.serve.sweep.JobStore.Resource;
 import dev.skew.serve.sweep.JobStore.Row;
-import dev.skew.serve.sweep.TuningProgress.Outcome;
+import dev.skew.serve.sweep.TuningRun.Outcome;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -135,6 +139,29 @@ final class Tuner extends AbstractBehavior<Tuner.Command> {
   }
 
   private String status() {
-    return JobJson.of(new TuningProgress(id, order, runs, done, isOver, problem, outcome));
+    return JsonText.object(this::writeStatus);
+  }
+
+  private void writeStatus(JsonGenerator json) throws IOException {
+    json.writeStringField("id", id);
+    json.writeNumberField("model", order.model().number());
+    json.writeFieldName("order");
+    json.writeRawValue(order.asked());
+    order.monitoring().notes().writeTo(json);
+    json.writeStringField("scenario", order.scenarioNames());
+    json.writeNumberField("seeds", order.seeds());
+    // The progress in proportion to the number of seeds.
+    json.writeNumberField(
+        "done", outcome == null ? order.seeds() * done / Math.max(1, runs) : order.seeds());
+    json.writeNumberField("runs", runs);
+    json.writeNumberField("runsDone", done);
+    json.writeBooleanField("over", isOver);
+    json.writeObjectField("problem", problem);
+    json.writeFieldName("result");
+    json.writeRawValue(outcome == null ? "null" : outcome.report());
+    List<RuleSource> better = outcome == null ? List.of() : outcome.better();
+    json.writeStringField("better", better.size() == 1 ? better.get(0).text() : null);
+    json.writeObjectField("betterFiles", better);
+    json.writeObjectField("reproductions", outcome == null ? List.of() : outcome.reproductions());
   }
 }

@@ -9,7 +9,6 @@ import dev.skew.rehearse.tune.Tuner;
 import dev.skew.rehearse.tune.Tuning;
 import dev.skew.serve.result.TuneReport;
 import dev.skew.serve.sandbox.MonitoringNotes;
-import dev.skew.serve.sweep.TuningProgress.Outcome;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,4 +68,12 @@ public final class TuningRun {
       return List.of(); // the report still lists the recommendations
     }
   }
+
+  /**
+   * The result.
+   *
+   * @param report as {@code skew tune --format json} has it
+   * @param better the rule files with the recommendations; empty if none could be applied
+   */
+  record Outcome(String report, List<RuleSource> better, List<Reproduction> reproductions) {}
 }
