@@ -47,9 +47,4 @@ public record SearchRequest(
       long seed) {
     this(file, text, promises, rules, rulesName, grace, runs, seed, Optional.empty());
   }
-
-  public SearchRequest withRouting(Routing other) {
-    return new SearchRequest(
-        file, text, promises, rules, rulesName, grace, runs, seed, Optional.of(other));
-  }
 }

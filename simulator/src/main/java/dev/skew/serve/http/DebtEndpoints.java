@@ -39,12 +39,8 @@ final class DebtEndpoints {
     return List.of(
         new Endpoint(GET, "/api/debts", Access.SERVER, this::list),
         new Endpoint(POST, "/api/debts", Access.SERVER, this::begin),
-        new Endpoint(
-            GET,
-            "/api/debts/{debt}",
-            Access.SERVER,
-            call -> JobResponses.json(sweeps.price(id(call)))),
-        new Endpoint(DELETE, "/api/debts/{debt}", Access.SERVER, this::cancel));
+        JobResponses.route(GET, "/api/debts/{debt}", sweeps::price),
+        JobResponses.route(DELETE, "/api/debts/{debt}", this::cancel));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
@@ -93,10 +89,8 @@ final class DebtEndpoints {
   }
 
   private Trade trade(DebtOrder order) {
-    String given = order.decision();
-    if (given == null) {
-      throw Problem.badRequest("decision is required: a name or the contents of a decision file");
-    }
+    String given =
+        Problem.required(order.decision(), "decision", "a name or the contents of a decision file");
     boolean isName = given.indexOf('\n') < 0;
     String file = isName ? given : "decision";
     Decision decision = read(file, isName ? decisions.text(given) : given);
@@ -116,7 +110,7 @@ final class DebtEndpoints {
               decision.applyTo(named.file(), named.text()),
               model);
     } catch (BadFileException e) {
-      throw unreadable(e);
+      throw Problem.invalid("decision", e.problems());
     }
     founder.read(new ScenarioFolder.Named(with.file(), with.text(), scenario.model()));
     return new Trade(decision, scenario.duration(), without, with);
@@ -126,21 +120,11 @@ final class DebtEndpoints {
     try {
       return Decision.read(file, text);
     } catch (BadFileException e) {
-      throw unreadable(e);
+      throw Problem.invalid("decision", e.problems());
     }
   }
 
-  private static Problem unreadable(BadFileException e) {
-    return Problem.badRequest("invalid decision")
-        .with("problems", e.problems().stream().map(Object::toString).toList());
-  }
-
-  private static String id(Call call) {
-    return call.variable("debt");
-  }
-
-  private CompletionStage<HttpResponse> cancel(Call call) {
-    return JobResponses.json(
-        sweeps.cancel(id(call)).thenCompose(canceled -> sweeps.price(id(call))));
+  private CompletionStage<String> cancel(String id) {
+    return sweeps.cancel(id).thenCompose(canceled -> sweeps.price(id));
   }
 }

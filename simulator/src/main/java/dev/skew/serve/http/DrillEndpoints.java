@@ -116,12 +116,11 @@ final class DrillEndpoints {
     return call.json(ClaimOrder.class)
         .thenCompose(
             order -> {
-              String words = order.claim();
-              if (words == null) {
-                throw Problem.badRequest(
-                    "claim is required: a fault type and location, such as partition"
-                        + " etcd-3,etcd-4");
-              }
+              String words =
+                  Problem.required(
+                      order.claim(),
+                      "claim",
+                      "a fault type and location, such as partition etcd-3,etcd-4");
               return claim(call, named(order.who()), words);
             })
         .thenApply(

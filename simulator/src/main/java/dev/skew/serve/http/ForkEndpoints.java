@@ -171,7 +171,7 @@ final class ForkEndpoints {
       RunComparison comparison = compare(call.id(), fork, base.alerting());
       return founder.found(other, pace, past, json -> comparison(json, comparison));
     } catch (ForkException e) {
-      throw Problem.badRequest("invalid fork").with("problems", e.problems());
+      throw Problem.invalid("fork", e.problems());
     }
   }
 

@@ -74,8 +74,7 @@ final class Founder {
     try {
       scenario = ScenarioReader.read(named.file(), named.text(), named.model());
     } catch (ScenarioException e) {
-      throw Problem.badRequest("invalid scenario")
-          .with("problems", e.problems().stream().map(Object::toString).toList());
+      throw Problem.invalid("scenario", e.problems());
     }
     int nodes = scenario.topology().nodes().size();
     if (nodes > limits.nodes()) {

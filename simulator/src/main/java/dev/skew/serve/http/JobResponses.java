@@ -3,6 +3,8 @@ package dev.skew.serve.http;
 import dev.skew.serve.sweep.JobInterruptedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
@@ -11,8 +13,15 @@ final class JobResponses {
 
   private JobResponses() {}
 
-  static CompletionStage<HttpResponse> json(CompletionStage<String> body) {
-    return of("application/json", body);
+  /** A route that responds with a JSON document of the job whose ID is the end of the path. */
+  static Endpoint route(
+      HttpMethod method, String path, Function<String, CompletionStage<String>> document) {
+    String variable = path.substring(path.indexOf('{') + 1, path.indexOf('}'));
+    return new Endpoint(
+        method,
+        path,
+        Endpoint.Access.SERVER,
+        call -> of("application/json", document.apply(call.variable(variable))));
   }
 
   static CompletionStage<HttpResponse> of(String contentType, CompletionStage<String> body) {

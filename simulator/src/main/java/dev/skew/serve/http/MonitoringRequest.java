@@ -99,11 +99,10 @@ record MonitoringRequest(
   }
 
   static Problem invalid(String field, BadFileException e) {
-    List<String> problems =
+    return Problem.invalid(
+        field,
         Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()).map(BadFileException.class::cast))
             .flatMap(each -> each.problems().stream())
-            .map(Object::toString)
-            .toList();
-    return Problem.badRequest("invalid " + field).with("problems", problems);
+            .toList());
   }
 }

@@ -1,9 +1,11 @@
 package dev.skew.serve.http;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
 
 /** Why a request was not answered, as RFC 9457 has it. */
 final class Problem extends RuntimeException {
@@ -28,6 +30,19 @@ final class Problem extends RuntimeException {
   /** A bad request that an exception's message explains. */
   static Problem badRequest(Exception cause) {
     return badRequest(String.valueOf(cause.getMessage()));
+  }
+
+  /** A 400 response that lists the problems of a file or a field. */
+  static Problem invalid(String what, List<?> problems) {
+    return badRequest("invalid " + what)
+        .with("problems", problems.stream().map(Object::toString).toList());
+  }
+
+  static <T> T required(@Nullable T value, String name, String what) {
+    if (value == null) {
+      throw badRequest(name + " is required: " + what);
+    }
+    return value;
   }
 
   /** Says more to programs, such as the limit that was passed. */

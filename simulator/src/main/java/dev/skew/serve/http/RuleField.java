@@ -119,6 +119,6 @@ final class RuleField {
   }
 
   private static Problem invalid(String problem) {
-    return Problem.badRequest("invalid rules").with("problems", List.of(problem));
+    return Problem.invalid("rules", List.of(problem));
   }
 }

@@ -326,7 +326,7 @@ final class SandboxEndpoints {
       case "resume" ->
           order.speed() == null ? pace -> Pace.running(pace.speed()) : toSpeed(order.speed());
       case "speed" -> {
-        double speed = required(order.speed(), "speed", "a number such as 10");
+        double speed = Problem.required(order.speed(), "speed", "a number such as 10");
         yield speed == 0 ? Pace::paused : toSpeed(speed);
       }
       case "step" -> {
@@ -334,7 +334,7 @@ final class SandboxEndpoints {
         yield pace -> pace.rushingTo(nowNanos + by);
       }
       case "run-until" -> {
-        long until = nanos(required(order.until(), "until", "a virtual time such as 5m"));
+        long until = nanos(Problem.required(order.until(), "until", "a virtual time such as 5m"));
         if (until < nowNanos || until > endNanos) {
           throw Problem.badRequest(
               "until must be between the current time (%s s) and the end (%s s), got %s"
@@ -347,13 +347,6 @@ final class SandboxEndpoints {
           throw Problem.badRequest(
               "action must be pause, resume, speed, step or run-until, got '" + action + "'");
     };
-  }
-
-  private static <T> T required(@Nullable T value, String name, String what) {
-    if (value == null) {
-      throw Problem.badRequest(name + " is required: " + what);
-    }
-    return value;
   }
 
   static long nanos(String duration) {
@@ -376,7 +369,7 @@ final class SandboxEndpoints {
         .thenCompose(
             order -> {
               String line =
-                  required(
+                  Problem.required(
                       order.command(),
                       "command",
                       "a fault command or operator action, such as chaos network heal");

@@ -6,7 +6,6 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.search.PromiseKind;
@@ -43,16 +42,8 @@ final class SearchEndpoints {
   List<Endpoint> all() {
     return List.of(
         new Endpoint(POST, "/api/searches", Access.SERVER, this::begin),
-        new Endpoint(
-            GET,
-            "/api/searches/{search}",
-            Access.SERVER,
-            call -> JobResponses.json(searches.progress(id(call)))),
-        new Endpoint(
-            DELETE,
-            "/api/searches/{search}",
-            Access.SERVER,
-            call -> JobResponses.json(searches.cancel(id(call)))));
+        JobResponses.route(GET, "/api/searches/{search}", searches::progress),
+        JobResponses.route(DELETE, "/api/searches/{search}", searches::cancel));
   }
 
   /**
@@ -103,8 +94,7 @@ final class SearchEndpoints {
         new MonitoringRequest(order.rules(), order.routing(), order.profile());
     Scenario scenario = founder.read(named, given);
     MonitoringSetup setup = founder.monitoring(given, scenario);
-    SearchRequest unrouted = request(order, named, scenario.duration(), setup.rules().groups());
-    SearchRequest request = setup.routing().map(unrouted::withRouting).orElse(unrouted);
+    SearchRequest request = request(order, named, scenario.duration(), setup);
     String stored = Bodies.text(order.stored(setup.files(), scenario.model()));
     return Answers.begun(
         "/api/searches",
@@ -113,7 +103,7 @@ final class SearchEndpoints {
   }
 
   private static SearchRequest request(
-      SearchOrder order, ScenarioFolder.Named scenario, Duration duration, List<RuleGroup> rules) {
+      SearchOrder order, ScenarioFolder.Named scenario, Duration duration, MonitoringSetup setup) {
     int runs = order.runs() == null ? USUAL_RUNS : order.runs();
     if (runs < 1 || runs > MOST_RUNS) {
       throw Problem.badRequest("runs must be between 1 and %d, got %d".formatted(MOST_RUNS, runs))
@@ -125,11 +115,12 @@ final class SearchEndpoints {
         scenario.file(),
         scenario.text(),
         promises,
-        isWatched ? rules : List.of(),
+        isWatched ? setup.rules().groups() : List.of(),
         RuleField.isAbsent(order.rules()) ? "the built-in rules" : "the rules",
         isWatched ? grace(order.grace(), duration) : duration,
         runs,
-        order.seed() == null ? 1 : order.seed());
+        order.seed() == null ? 1 : order.seed(),
+        setup.routing());
   }
 
   private static Set<PromiseKind> promises(SearchOrder order) {
@@ -162,9 +153,5 @@ final class SearchEndpoints {
               .formatted(Quantities.duration(duration), Quantities.duration(grace)));
     }
     return grace;
-  }
-
-  private static String id(Call call) {
-    return call.variable("search");
   }
 }

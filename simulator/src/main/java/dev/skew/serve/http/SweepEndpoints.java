@@ -11,7 +11,6 @@ import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.Workload;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -35,18 +34,10 @@ final class SweepEndpoints {
   List<Endpoint> all() {
     return List.of(
         new Endpoint(POST, "/api/sweeps", Access.SERVER, this::begin),
-        new Endpoint(
-            GET,
-            "/api/sweeps/{sweep}",
-            Access.SERVER,
-            call -> JobResponses.json(sweeps.progress(id(call)))),
+        JobResponses.route(GET, "/api/sweeps/{sweep}", sweeps::progress),
         new Endpoint(GET, "/api/sweeps/{sweep}/scenario", Access.SERVER, this::scenario),
         new Endpoint(GET, "/api/sweeps/{sweep}/runs", Access.SERVER, this::runs),
-        new Endpoint(
-            DELETE,
-            "/api/sweeps/{sweep}",
-            Access.SERVER,
-            call -> JobResponses.json(sweeps.cancel(id(call)))));
+        JobResponses.route(DELETE, "/api/sweeps/{sweep}", sweeps::cancel));
   }
 
   /**
@@ -83,10 +74,7 @@ final class SweepEndpoints {
                       parsed.model().number(),
                       setup.files());
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
-              if (order.lastSeed() == null) {
-                throw Problem.badRequest("lastSeed is required: an integer such as 200");
-              }
-              long last = order.lastSeed();
+              long last = Problem.required(order.lastSeed(), "lastSeed", "an integer such as 200");
               requireSeeds(first, last, 1, MOST_SEEDS);
               return Answers.begun(
                   "/api/sweeps",
@@ -106,13 +94,10 @@ final class SweepEndpoints {
     }
   }
 
-  private static String id(Call call) {
-    return call.variable("sweep");
-  }
-
   /** What is swept, to have one of its runs again whatever became of the file. */
   private CompletionStage<HttpResponse> scenario(Call call) {
-    return JobResponses.of("application/yaml; charset=UTF-8", sweeps.scenario(id(call)));
+    return JobResponses.of(
+        "application/yaml; charset=UTF-8", sweeps.scenario(call.variable("sweep")));
   }
 
   /** One line for each run that is done, as {@code skew run --format json} writes them. */
@@ -121,12 +106,14 @@ final class SweepEndpoints {
     try {
       from = Integer.parseUnsignedInt(call.parameter("from").orElse("0"));
     } catch (NumberFormatException e) {
-      return CompletableFuture.failedFuture(
-          Problem.badRequest("from must be a number of results to skip, such as 100"));
+      throw Problem.badRequest("from must be a number of results to skip, such as 100");
     }
     return JobResponses.of(
         "application/x-ndjson",
         sweeps.runs(
-            id(call), call.flag("failed"), from < 0 ? Integer.MAX_VALUE : from, RUNS_A_PAGE));
+            call.variable("sweep"),
+            call.flag("failed"),
+            from < 0 ? Integer.MAX_VALUE : from,
+            RUNS_A_PAGE));
   }
 }

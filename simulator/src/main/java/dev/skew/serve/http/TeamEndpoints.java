@@ -80,8 +80,7 @@ final class TeamEndpoints {
     try {
       return Answers.read("answers", text);
     } catch (BadFileException e) {
-      throw Problem.badRequest("invalid answers")
-          .with("problems", e.problems().stream().map(Object::toString).toList());
+      throw Problem.invalid("answers", e.problems());
     }
   }
 

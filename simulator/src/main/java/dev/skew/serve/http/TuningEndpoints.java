@@ -46,16 +46,8 @@ final class TuningEndpoints {
   List<Endpoint> all() {
     return List.of(
         new Endpoint(POST, "/api/tunings", Access.SERVER, this::begin),
-        new Endpoint(
-            GET,
-            "/api/tunings/{tuning}",
-            Access.SERVER,
-            call -> JobResponses.json(sweeps.tuning(id(call)))),
-        new Endpoint(
-            DELETE,
-            "/api/tunings/{tuning}",
-            Access.SERVER,
-            call -> JobResponses.json(sweeps.cancelTuning(id(call)))));
+        JobResponses.route(GET, "/api/tunings/{tuning}", sweeps::tuning),
+        JobResponses.route(DELETE, "/api/tunings/{tuning}", sweeps::cancelTuning));
   }
 
   private CompletionStage<HttpResponse> begin(Call call) {
@@ -145,9 +137,5 @@ final class TuningEndpoints {
           plan,
           texts);
     }
-  }
-
-  private static String id(Call call) {
-    return call.variable("tuning");
   }
 }

@@ -44,7 +44,8 @@ record TuningRequest(
 
   MonitoringRequest monitoring() {
     if (routing != null && alertmanager != null) {
-      throw invalid("routing and alertmanager are two names for one field; send only routing");
+      throw Problem.badRequest(
+          "routing and alertmanager are two names for one field; send only routing");
     }
     return new MonitoringRequest(rules, routing == null ? alertmanager : routing, profile);
   }
@@ -77,7 +78,7 @@ record TuningRequest(
           Boolean.TRUE.equals(allowUntested),
           Boolean.TRUE.equals(allowUndelivered));
     } catch (IllegalArgumentException e) {
-      throw invalid("require: " + e.getMessage());
+      throw Problem.badRequest("require: " + e.getMessage());
     }
   }
 
@@ -86,7 +87,8 @@ record TuningRequest(
       return Map.of();
     }
     if (!baseline.isTextual() && !baseline.isObject()) {
-      throw invalid("baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
+      throw Problem.badRequest(
+          "baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
     }
     Map<String, Double> rates = new TreeMap<>();
     baseline
@@ -101,7 +103,7 @@ record TuningRequest(
           ? RoutineRates.parse(baseline.asText())
           : RoutineRates.checked(rates);
     } catch (IllegalArgumentException e) {
-      throw invalid("baseline: " + e.getMessage());
+      throw Problem.badRequest("baseline: " + e.getMessage());
     }
   }
 
@@ -111,17 +113,7 @@ record TuningRequest(
         lastSeed == null
             ? first + (hasScenario() ? SCENARIO_SEEDS : TuningPlan.DEFAULT_SEEDS) - 1
             : lastSeed;
-    long count = last - first + 1;
-    if (count < 2 || count > MAX_SEEDS) {
-      throw invalid(
-              "seed range %d..%d has size %d; expected 2 to %d seeds"
-                  .formatted(first, last, count, MAX_SEEDS))
-          .with("limit", MAX_SEEDS);
-    }
+    SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
     return Seeds.of(first, last);
-  }
-
-  private static Problem invalid(String detail) {
-    return Problem.badRequest(detail);
   }
 }
