@@ -12,6 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
@@ -94,39 +95,32 @@ public final class Directory
   public CommandHandler<Command, Event, Listing> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onCommand(
-            Enter.class,
-            (listing, enter) -> {
-              if (listing.entries().size() >= enter.most()) {
-                return Effect()
-                    .none()
-                    .thenRun(
-                        () ->
-                            enter
-                                .replyTo()
-                                .tell(
-                                    StatusReply.error(
-                                        new SandboxException(
-                                            SandboxException.Kind.CONFLICT,
-                                            "the sandbox limit of "
-                                                + enter.most()
-                                                + " has been reached; delete a sandbox or"
-                                                + " raise skew.limits.sandboxes"))));
-              }
-              return Effect()
-                  .persist(new Entered(enter.entry()))
-                  .thenRun(() -> enter.replyTo().tell(StatusReply.success(enter.entry())));
-            })
+        .onCommand(Enter.class, this::onEnter)
         .onCommand(
             Remove.class,
-            (listing, remove) ->
+            remove ->
                 Effect()
                     .persist(new Removed(remove.id()))
-                    .thenRun(() -> remove.replyTo().tell(StatusReply.success(remove.id()))))
+                    .thenReply(remove.replyTo(), listing -> StatusReply.success(remove.id())))
         .onCommand(
             Show.class,
-            (listing, show) ->
-                Effect().none().thenRun(() -> show.replyTo().tell(StatusReply.success(listing))))
+            (listing, show) -> Effect().reply(show.replyTo(), StatusReply.success(listing)))
         .build();
+  }
+
+  private Effect<Event, Listing> onEnter(Listing listing, Enter enter) {
+    if (listing.entries().size() >= enter.most()) {
+      String reason =
+          "the sandbox limit of "
+              + enter.most()
+              + " has been reached; delete a sandbox or raise skew.limits.sandboxes";
+      return Effect()
+          .reply(
+              enter.replyTo(),
+              StatusReply.error(new SandboxException(SandboxException.Kind.CONFLICT, reason)));
+    }
+    return Effect()
+        .persist(new Entered(enter.entry()))
+        .thenReply(enter.replyTo(), entered -> StatusReply.success(enter.entry()));
   }
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -141,17 +140,9 @@ public final class TeamLog extends EventSourcedBehavior<TeamLog.Command, TeamLog
   }
 
   private Effect<Event, Memory> onRead(Memory memory, Read read) {
-    List<PastRun> latest = new ArrayList<>(memory.runs());
-    Collections.reverse(latest);
-    List<PastRun> found =
-        new ArrayList<>(
-            latest.stream()
-                .filter(run -> run.scenario().equals(read.scenario()))
-                .limit(read.most())
-                .toList());
-    Collections.reverse(found);
-    return Effect()
-        .none()
-        .thenRun(() -> read.replyTo().tell(StatusReply.success(new Runs(List.copyOf(found)))));
+    List<PastRun> all =
+        memory.runs().stream().filter(run -> run.scenario().equals(read.scenario())).toList();
+    List<PastRun> latest = all.subList(Math.max(0, all.size() - read.most()), all.size());
+    return Effect().reply(read.replyTo(), StatusReply.success(new Runs(List.copyOf(latest))));
   }
 }
