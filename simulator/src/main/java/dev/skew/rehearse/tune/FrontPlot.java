@@ -3,9 +3,11 @@ package dev.skew.rehearse.tune;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.tune.Choice.Tried;
 import dev.skew.rehearse.tune.Tuning.OfRule;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * All settings of a rule in one picture: how long the faults that it can find go unnoticed, against
@@ -13,6 +15,7 @@ import java.util.Locale;
  */
 public final class FrontPlot {
 
+  // The ends of the axes in front.mustache.
   private static final int LEFT = 60;
   private static final int RIGHT = 610;
   private static final int TOP = 30;
@@ -49,68 +52,47 @@ public final class FrontPlot {
     return BOTTOM - unnoticed(tried) / longest * (BOTTOM - TOP);
   }
 
+  record Point(String x, String y, String title) {}
+
+  record Mark(Point point, String colour, String word, int x, int y, String anchor) {}
+
   private String draw() {
-    StringBuilder svg = new StringBuilder();
-    svg.append(
-        ("<svg viewBox=\"0 0 640 232\" font-size=\"10\" role=\"img\" "
-                + "aria-label=\"Candidate settings for %s\">%n")
-            .formatted(HtmlPage.escaped(rule.name())));
-    svg.append(
-        "<path d=\"M%1$d %2$dV%3$dH%4$d\" fill=\"none\" stroke=\"#888\"/>%n"
-            .formatted(LEFT, TOP, BOTTOM, RIGHT));
-    text(svg, LEFT, 16, "start", "mean time undetected");
-    text(svg, LEFT - 6, TOP + 4, "end", Figures.delay(longest));
-    text(svg, LEFT - 6, BOTTOM + 4, "end", "0:00");
-    text(svg, LEFT, BOTTOM + 16, "middle", "0");
-    text(svg, (LEFT + RIGHT) / 2, BOTTOM + 16, "middle", "false positives per week");
-    text(svg, RIGHT, BOTTOM + 16, "middle", Figures.number(mostInVain));
-    front(svg);
-    for (Tried each : rule.choice().tried()) {
-      point(svg, each, 3, "#8888");
-    }
-    marked(svg, rule.choice().tried().get(0), "var(--bad)", "current");
+    Choice choice = rule.choice();
+    List<Mark> marks = new ArrayList<>(List.of(mark(choice.tried().get(0), "bad", "current")));
     if (rule.advice().isPresent()) {
-      rule.choice().best().ifPresent(best -> marked(svg, best, "var(--gold)", "recommended"));
+      choice.best().ifPresent(best -> marks.add(mark(best, "gold", "recommended")));
     }
-    return svg.append("</svg>\n").toString();
+    List<Tried> front =
+        choice.front().stream().sorted(Comparator.comparingDouble(FrontPlot::inVain)).toList();
+    return HtmlPage.render(
+        FrontPlot.class,
+        "front.mustache",
+        Map.of(
+            "name",
+            rule.name(),
+            "longest",
+            Figures.delay(longest),
+            "mostInVain",
+            Figures.number(mostInVain),
+            "front",
+            front.stream().map(this::point).toList(),
+            "points",
+            choice.tried().stream().map(this::point).toList(),
+            "marks",
+            marks));
   }
 
-  private void front(StringBuilder svg) {
-    StringBuilder points = new StringBuilder();
-    rule.choice().front().stream()
-        .sorted(Comparator.comparingDouble(FrontPlot::inVain))
-        .forEach(each -> points.append(String.format(Locale.ROOT, "%.1f,%.1f ", x(each), y(each))));
-    svg.append("<polyline fill=\"none\" stroke=\"var(--gold)\" points=\"")
-        .append(points.toString().strip())
-        .append("\"/>\n");
-  }
-
-  private void point(StringBuilder svg, Tried tried, int radius, String colour) {
+  private Point point(Tried tried) {
     List<String> changes = Figures.changes(rule, tried.version());
-    svg.append(
-        String.format(
-            Locale.ROOT,
-            "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%d\" fill=\"%s\"><title>%s</title></circle>%n",
-            x(tried),
-            y(tried),
-            radius,
-            colour,
-            HtmlPage.escaped(changes.isEmpty() ? "current" : String.join(", ", changes))));
+    return new Point(
+        String.format(Locale.ROOT, "%.1f", x(tried)),
+        String.format(Locale.ROOT, "%.1f", y(tried)),
+        changes.isEmpty() ? "current" : String.join(", ", changes));
   }
 
-  private void marked(StringBuilder svg, Tried tried, String colour, String word) {
-    point(svg, tried, 6, colour);
+  private Mark mark(Tried tried, String colour, String word) {
     boolean isLeft = 2 * x(tried) < LEFT + RIGHT;
-    text(
-        svg,
-        (int) x(tried) + (isLeft ? 10 : -10),
-        (int) y(tried) + 4,
-        isLeft ? "start" : "end",
-        word);
-  }
-
-  private static void text(StringBuilder svg, int x, int y, String anchor, String text) {
-    svg.append(
-        "<text x=\"%d\" y=\"%d\" text-anchor=\"%s\">%s</text>%n".formatted(x, y, anchor, text));
+    int x = (int) x(tried) + (isLeft ? 10 : -10);
+    return new Mark(point(tried), colour, word, x, (int) y(tried) + 4, isLeft ? "start" : "end");
   }
 }
