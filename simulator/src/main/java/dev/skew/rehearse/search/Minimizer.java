@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Makes a schedule as small as it can be while it still breaks the same promise on its seed: fewer
@@ -127,11 +128,7 @@ final class Minimizer {
   }
 
   private static List<Schedule> below(int end, IntFunction<Schedule> of) {
-    List<Schedule> schedules = new ArrayList<>();
-    for (int i = 0; i < end; i++) {
-      schedules.add(of.apply(i));
-    }
-    return schedules;
+    return IntStream.range(0, end).mapToObj(of).toList();
   }
 
   /** Goes on with the first that still fails, if there is one. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,16 +39,12 @@ final class Filters {
         call, (lines, count) -> lines.subList(Math.max(0, lines.size() - count), lines.size()));
   }
 
-  private interface Part {
-    List<String> of(List<String> lines, int count);
-  }
-
-  private static Turn part(Call call, Part part) {
+  private static Turn part(Call call, BiFunction<List<String>, Integer, List<String>> part) {
     String count = String.join("", call.words()).replaceFirst("^-n?", "");
     if (!count.matches("\\d{0,6}")) {
       return Turn.fail(1, "%s: invalid number of lines: '%s'".formatted(call.tool(), count));
     }
-    return print(part.of(lines(call), count.isEmpty() ? 10 : Integer.parseInt(count)).stream());
+    return print(part.apply(lines(call), count.isEmpty() ? 10 : Integer.parseInt(count)).stream());
   }
 
   static Turn wc(Call call) {

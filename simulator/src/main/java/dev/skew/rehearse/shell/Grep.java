@@ -22,9 +22,7 @@ final class Grep {
       return expression.isEmpty()
           ? Turn.fail(2, "usage: COMMAND | grep [-v] [-i] [-c] [-E] PATTERN")
           : answer(flags, find(call.input(), pattern(expression, flags), flags));
-    } catch (PatternSyntaxException e) {
-      return Turn.fail(2, "grep: " + e.getMessage());
-    } catch (UnknownFlagException e) {
+    } catch (PatternSyntaxException | UnknownFlagException e) {
       return Turn.fail(2, "grep: " + e.getMessage());
     }
   }

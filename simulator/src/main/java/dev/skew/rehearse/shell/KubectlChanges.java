@@ -27,10 +27,7 @@ final class KubectlChanges {
   }
 
   private static Turn change(String line, String success) {
-    return Acts.of(
-        line,
-        outcome ->
-            outcome.isDone() ? Turn.print(success) : Turn.fail(1, "error: " + outcome.said()));
+    return Acts.of(line, success, "error: ");
   }
 
   /** {@code kill -TERM 1}; the process is started again. */
@@ -71,12 +68,7 @@ final class KubectlChanges {
       return Turn.fail(
           1, refusal + "Cannot evict pod as it would violate the pod's disruption budget.");
     }
-    return Acts.of(
-        command.get(),
-        outcome ->
-            outcome.isDone()
-                ? Turn.print("pod/" + node + " evicted\nnode/" + node + " drained")
-                : Turn.fail(1, refusal + outcome.said()));
+    return Acts.of(command.get(), "pod/" + node + " evicted\nnode/" + node + " drained", refusal);
   }
 
   /** The controller starts a pod again that somebody has deleted. */

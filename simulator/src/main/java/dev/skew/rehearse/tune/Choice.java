@@ -6,8 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * What a sweep over the versions of a rule has shown.
@@ -62,28 +60,13 @@ public record Choice(List<Tried> tried, List<Tried> front, Optional<Tried> best)
 
   /** How long the faults that any version finds go unnoticed with this one, on average. */
   public double unnoticedSeconds(Tried version) {
-    Set<NamedFault> findable = findable();
+
     return version.score().found().entrySet().stream()
-        .filter(each -> findable.contains(each.getKey()))
+        .filter(each -> tried.stream().anyMatch(other -> other.score().times(each.getKey()) > 0))
         .map(Map.Entry::getValue)
         .mapToDouble(Found::meanBlindSeconds)
         .average()
         .orElse(0);
-  }
-
-  private Set<NamedFault> findable() {
-    Set<NamedFault> findable = new TreeSet<>();
-    for (Tried each : tried) {
-      each.score()
-          .found()
-          .forEach(
-              (fault, found) -> {
-                if (found.times() > 0) {
-                  findable.add(fault);
-                }
-              });
-    }
-    return findable;
   }
 
   /** One version for each outcome that can be had, the rule as it is first. */

@@ -7,7 +7,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.template.AlertTemplate;
-import java.util.ArrayList;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,15 +53,7 @@ public record RuleBook(List<RuleGroup> groups, Routing routing, List<Rule.Alerti
 
   /** Rules as they are. */
   public static RuleBook of(List<RuleGroup> groups, Routing routing) {
-    List<Rule.Alerting> alerts = new ArrayList<>();
-    for (RuleGroup group : groups) {
-      for (Rule rule : group.rules()) {
-        if (rule instanceof Rule.Alerting alerting) {
-          alerts.add(alerting);
-        }
-      }
-    }
-    return new RuleBook(groups, routing, alerts);
+    return new RuleBook(groups, routing, AlertingConfig.of(groups).alerts());
   }
 
   /** A name for each alert by which people can tell it from others of its name. */
