@@ -19,21 +19,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** The truth debt ledger: what a decision costs, by a sweep without it and with it. */
-final class DebtEndpoints {
+record DebtEndpoints(
+    Sweeps sweeps, DebtFolder decisions, ScenarioFolder scenarios, Founder founder) {
 
   private static final long MOST_SEEDS = 1000;
-
-  private final Sweeps sweeps;
-  private final DebtFolder decisions;
-  private final ScenarioFolder scenarios;
-  private final Founder founder;
-
-  DebtEndpoints(Sweeps sweeps, DebtFolder decisions, ScenarioFolder scenarios, Founder founder) {
-    this.sweeps = sweeps;
-    this.decisions = decisions;
-    this.scenarios = scenarios;
-    this.founder = founder;
-  }
 
   List<Endpoint> all() {
     return List.of(

@@ -26,17 +26,7 @@ import org.apache.pekko.http.javadsl.model.headers.Location;
 import org.jspecify.annotations.Nullable;
 
 /** Founds sandboxes, whatever they begin with, and hands out their tokens. */
-final class Founder {
-
-  private final Sandboxes sandboxes;
-  private final HttpSettings.Limits limits;
-  private final MemoryBudget budget;
-
-  Founder(Sandboxes sandboxes, HttpSettings.Limits limits, MemoryBudget budget) {
-    this.budget = budget;
-    this.sandboxes = sandboxes;
-    this.limits = limits;
-  }
+record Founder(Sandboxes sandboxes, HttpSettings.Limits limits, MemoryBudget budget) {
 
   /**
    * What a sandbox is made from.

@@ -12,16 +12,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** The pages for people on call. They know of no sandbox, so that everybody may read them. */
-final class OperationsEndpoints {
+record OperationsEndpoints(Handbook handbook) {
 
   private static final String MARKDOWN = "text/markdown";
   private static final String ENDING = ".md";
-
-  private final Handbook handbook;
-
-  OperationsEndpoints(Handbook handbook) {
-    this.handbook = handbook;
-  }
 
   List<Endpoint> all() {
     return List.of(

@@ -18,13 +18,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The built-in rule files, and the analysis of {@code skew check}. */
-final class RuleFileEndpoints {
-
-  private final Executor blocking;
-
-  RuleFileEndpoints(Executor blocking) {
-    this.blocking = blocking;
-  }
+record RuleFileEndpoints(Executor blocking) {
 
   List<Endpoint> all() {
     return List.of(

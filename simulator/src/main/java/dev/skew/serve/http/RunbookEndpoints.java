@@ -19,13 +19,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** What to do, and how much of it is done. */
-final class RunbookEndpoints {
-
-  private final Sandboxes sandboxes;
-
-  RunbookEndpoints(Sandboxes sandboxes) {
-    this.sandboxes = sandboxes;
-  }
+record RunbookEndpoints(Sandboxes sandboxes) {
 
   List<Endpoint> all() {
     String runbooks = "/api/sandboxes/{id}/runbooks";

@@ -24,20 +24,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Searches for faults that break a promise. */
-final class SearchEndpoints {
+record SearchEndpoints(Searches searches, ScenarioFolder scenarios, Founder founder) {
 
   private static final int MOST_RUNS = 10_000;
   private static final int USUAL_RUNS = 200;
-
-  private final Searches searches;
-  private final ScenarioFolder scenarios;
-  private final Founder founder;
-
-  SearchEndpoints(Searches searches, ScenarioFolder scenarios, Founder founder) {
-    this.searches = searches;
-    this.scenarios = scenarios;
-    this.founder = founder;
-  }
 
   List<Endpoint> all() {
     return List.of(

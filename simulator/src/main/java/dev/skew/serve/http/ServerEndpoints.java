@@ -17,20 +17,8 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.util.ByteString;
 
 /** The server itself: whether it lives, whether it can work, how it is, what it can do. */
-final class ServerEndpoints {
-
-  private final Sandboxes sandboxes;
-  private final Neighbours neighbours;
-  private final ServerMetrics metrics;
-  private final JournalProbe journal;
-
-  ServerEndpoints(
-      Sandboxes sandboxes, Neighbours neighbours, ServerMetrics metrics, JournalProbe journal) {
-    this.journal = journal;
-    this.sandboxes = sandboxes;
-    this.neighbours = neighbours;
-    this.metrics = metrics;
-  }
+record ServerEndpoints(
+    Sandboxes sandboxes, Neighbours neighbours, ServerMetrics metrics, JournalProbe journal) {
 
   List<Endpoint> all() {
     return List.of(

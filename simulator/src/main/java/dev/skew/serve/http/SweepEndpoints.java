@@ -16,20 +16,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** One scenario over many seeds, by every server that there is. */
-final class SweepEndpoints {
+record SweepEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) {
 
   private static final long MOST_SEEDS = 100_000;
   private static final int RUNS_A_PAGE = 100;
-
-  private final Sweeps sweeps;
-  private final ScenarioFolder scenarios;
-  private final Founder founder;
-
-  SweepEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder) {
-    this.sweeps = sweeps;
-    this.scenarios = scenarios;
-    this.founder = founder;
-  }
 
   List<Endpoint> all() {
     return List.of(

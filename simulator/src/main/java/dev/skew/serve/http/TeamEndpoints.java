@@ -27,21 +27,13 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** What a team knows of itself over time: its score, and whether it is better than last time. */
-final class TeamEndpoints {
+record TeamEndpoints(Team team, ScenarioFolder scenarios) {
 
   /** As many as stand side by side on a screen. */
   private static final int MOST_RUNS = 10;
 
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-  private final Team team;
-  private final ScenarioFolder scenarios;
-
-  TeamEndpoints(Team team, ScenarioFolder scenarios) {
-    this.team = team;
-    this.scenarios = scenarios;
-  }
 
   List<Endpoint> all() {
     return List.of(

@@ -28,16 +28,10 @@ import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The whole run in one answer, so that people find the instant that they look for. */
-final class TimelineEndpoints {
+record TimelineEndpoints(Sandboxes sandboxes) {
 
   private static final int LINES_BEFORE = 200;
   private static final int LINES_AFTER = 50;
-
-  private final Sandboxes sandboxes;
-
-  TimelineEndpoints(Sandboxes sandboxes) {
-    this.sandboxes = sandboxes;
-  }
 
   List<Endpoint> all() {
     return List.of(

@@ -29,19 +29,8 @@ import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Alert rules judged by many futures, as {@code skew tune} does it. */
-final class TuningEndpoints {
-
-  private final Sweeps sweeps;
-  private final ScenarioFolder scenarios;
-  private final Founder founder;
-  private final Executor blocking;
-
-  TuningEndpoints(Sweeps sweeps, ScenarioFolder scenarios, Founder founder, Executor blocking) {
-    this.blocking = blocking;
-    this.sweeps = sweeps;
-    this.scenarios = scenarios;
-    this.founder = founder;
-  }
+record TuningEndpoints(
+    Sweeps sweeps, ScenarioFolder scenarios, Founder founder, Executor blocking) {
 
   List<Endpoint> all() {
     return List.of(
