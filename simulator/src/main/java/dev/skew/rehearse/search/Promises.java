@@ -14,20 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The promises that a request means, in a scenario. */
-final class Promises {
+record Promises(SearchRequest request, Scenario scenario, Stage stage) {
 
   /** Detection that earns gold in a drill. */
   private static final Duration GOLD = Duration.ofMinutes(2);
-
-  private final SearchRequest request;
-  private final Scenario scenario;
-  private final Stage stage;
-
-  Promises(SearchRequest request, Scenario scenario, Stage stage) {
-    this.request = request;
-    this.scenario = scenario;
-    this.stage = stage;
-  }
 
   /**
    * Makes them.

@@ -8,20 +8,12 @@ import java.util.List;
  * Draws schedules. Each has a subset of the kinds of faults to choose from, so that some runs have
  * much of a few (swarm testing: A. Groce and others, ISSTA 2012).
  */
-final class Scheduler {
+record Scheduler(List<FaultKind> kinds, int seconds) {
 
   /** Clients have begun to ask by then. */
   private static final int FIRST_SECOND = 10;
 
   private static final int MOST_FAULTS = 4;
-
-  private final List<FaultKind> kinds;
-  private final int seconds;
-
-  Scheduler(List<FaultKind> kinds, int seconds) {
-    this.kinds = kinds;
-    this.seconds = seconds;
-  }
 
   /** Faults that come from nowhere. */
   List<PlacedFault> draw(RandomSource random) {

@@ -14,20 +14,12 @@ import java.util.regex.Pattern;
 /**
  * {@code curl}, for what every process here has under HTTP: its metrics, and for some their health.
  */
-final class Curl {
+record Curl(Hosts hosts, Monitoring monitoring) {
 
   private static final Pattern URL =
       Pattern.compile("(?:https?://)?([\\w.-]+)(?::(\\d{1,5}))?(/[^?#]*)?.*");
 
   private static final String PATIENCE_SECONDS = "5";
-
-  private final Hosts hosts;
-  private final Monitoring monitoring;
-
-  Curl(Hosts hosts, Monitoring monitoring) {
-    this.hosts = hosts;
-    this.monitoring = monitoring;
-  }
 
   Turn run(Call call) {
     try {

@@ -12,19 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What kubectl changes, and how it says so. */
-final class KubectlChanges {
+record KubectlChanges(Hosts hosts, Resources resources, KubernetesText text) {
 
   private static final Pattern REPLICAS = Pattern.compile("\"replicas\"\\s*:\\s*(\\d+)");
-
-  private final Hosts hosts;
-  private final Resources resources;
-  private final KubernetesText text;
-
-  KubectlChanges(Hosts hosts, Resources resources, KubernetesText text) {
-    this.hosts = hosts;
-    this.resources = resources;
-    this.text = text;
-  }
 
   private static Turn change(String line, String success) {
     return Acts.of(line, success, "error: ");

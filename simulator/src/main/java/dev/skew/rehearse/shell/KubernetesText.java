@@ -14,19 +14,13 @@ import java.util.Map;
  * and clients write through a deployment called {@code api-server}. What kubelets report comes over
  * a network of their own.
  */
-final class KubernetesText {
+record KubernetesText(Hosts hosts) {
 
   /** What clients write through; scaled to nothing, it freezes writes. */
   static final String FRONT = "api-server";
 
   private static final int FRONT_REPLICAS = 3;
   private static final String KUBELET = "v1.31.4";
-
-  private final Hosts hosts;
-
-  KubernetesText(Hosts hosts) {
-    this.hosts = hosts;
-  }
 
   /** Machines with a pod; the others stand by. */
   List<Machine> running() {

@@ -9,15 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code runbook}: what to do, and how much of it is done. */
-final class Runbooks {
+record Runbooks(Checklists checklists) {
 
   private static final String USAGE = "usage: runbook [NAME [done STEP | again]]";
-
-  private final Checklists checklists;
-
-  Runbooks(Checklists checklists) {
-    this.checklists = checklists;
-  }
 
   Turn run(Call call) {
     List<String> words = call.words();

@@ -19,16 +19,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** Looks for series that an expression cannot do without, and that have never been there. */
-final class MissingSeries {
+record MissingSeries(SeriesSource source) {
 
   /** As many values of a label as can be read in one line. */
   private static final int FEW = 5;
-
-  private final SeriesSource source;
-
-  MissingSeries(SeriesSource source) {
-    this.source = source;
-  }
 
   Optional<Reason> in(Expr expression) {
     if (expression instanceof VectorSelector selector) {

@@ -17,19 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Rules and the alerts that they raise. An evaluation takes no virtual time. */
-final class RuleEndpoints {
+record RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
-
-  private final Monitoring monitoring;
-  private final WallDates dates;
-  private final Remarks remarks;
-
-  RuleEndpoints(Monitoring monitoring, WallDates dates, Remarks remarks) {
-    this.monitoring = monitoring;
-    this.dates = dates;
-    this.remarks = remarks;
-  }
 
   ApiResult alerts() {
     List<RuleStatus.Alert> alerts =

@@ -14,17 +14,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** What is scraped, and how that went the last time. */
-final class TargetEndpoints {
+record TargetEndpoints(Monitoring monitoring, WallDates dates) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
-
-  private final Monitoring monitoring;
-  private final WallDates dates;
-
-  TargetEndpoints(Monitoring monitoring, WallDates dates) {
-    this.monitoring = monitoring;
-    this.dates = dates;
-  }
 
   /** Targets that relabeling drops are not listed. */
   ApiResult targets(Parameters parameters) {

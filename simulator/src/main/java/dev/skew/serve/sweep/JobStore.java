@@ -11,21 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Jobs and their results in the journal database. Every method blocks. */
-final class JobStore {
+record JobStore(JournalSettings journal, Clock clock) {
 
   /** Counted from the end of a job, or from its start if it never finished. */
   static final Duration RETENTION = Duration.ofDays(90);
 
   /** SQLite has one writer, so a long transaction would make sandbox commands time out. */
   private static final int ROWS_PER_TRANSACTION = 500;
-
-  private final JournalSettings journal;
-  private final Clock clock;
-
-  JobStore(JournalSettings journal, Clock clock) {
-    this.journal = journal;
-    this.clock = clock;
-  }
 
   /** The parts of a result. Their keys are stored and must not change. */
   enum Resource {

@@ -22,15 +22,9 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
  * and is found from every server by a key, whose id is what people call it, as {@code sweep
  * 1f6a03c9}.
  */
-final class Jobs {
+record Jobs(ActorSystem<?> system) {
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-  private final ActorSystem<?> system;
-
-  Jobs(ActorSystem<?> system) {
-    this.system = system;
-  }
 
   /** Begins; done as soon as this server finds it. Others of a cluster may need a moment more. */
   <T> CompletionStage<ActorRef<T>> begin(ServiceKey<T> key, Behavior<T> behavior) {

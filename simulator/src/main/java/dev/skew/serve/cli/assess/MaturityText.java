@@ -6,13 +6,7 @@ import dev.skew.serve.cli.console.Console.Paint;
 import java.util.Locale;
 
 /** A score for a terminal: what there is, who says so, and what earns the next point. */
-final class MaturityText {
-
-  private final Console console;
-
-  MaturityText(Console console) {
-    this.console = console;
-  }
+record MaturityText(Console console) {
 
   /**
    * Prints a score.

@@ -8,13 +8,7 @@ import dev.skew.serve.cli.console.JsonResults;
 import java.io.PrintStream;
 
 /** One line for each expression, so that answers can be put beside their questions. */
-final class JsonAnswers implements QueryAnswers {
-
-  private final PrintStream out;
-
-  JsonAnswers(PrintStream out) {
-    this.out = out;
-  }
+record JsonAnswers(PrintStream out) implements QueryAnswers {
 
   @Override
   public void answer(String expression, PromqlResult result) {

@@ -13,16 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What a search has tried, and what it has not. */
-final class TriedText {
+record TriedText(PrintStream out) {
 
   /** More pairs than these are counted and not named. */
   private static final int NAMED_MAX = 4;
-
-  private final PrintStream out;
-
-  TriedText(PrintStream out) {
-    this.out = out;
-  }
 
   void write(SearchResult result) {
     List<Tried> tried = result.tried();
