@@ -242,12 +242,8 @@ final class ObservationEndpoints {
         throw Problem.badRequest("each matcher requires a name and a value");
       }
       Matcher matcher = new Matcher(name, value, isRegex, isEqual == null || isEqual);
-      try {
-        matcher.toLabelMatcher();
-        return matcher;
-      } catch (IllegalArgumentException e) {
-        throw Problem.badRequest(name + ": " + e.getMessage());
-      }
+      Problem.parse(name, matcher::toLabelMatcher);
+      return matcher;
     }
   }
 
@@ -294,11 +290,8 @@ final class ObservationEndpoints {
   }
 
   private static long nanos(String name, @Nullable String duration, String usual) {
-    try {
-      return Quantities.duration(duration == null ? usual : duration).toNanos();
-    } catch (IllegalArgumentException e) {
-      throw Problem.badRequest(name + ": " + e.getMessage());
-    }
+    return Problem.parse(
+        name, () -> Quantities.duration(duration == null ? usual : duration).toNanos());
   }
 
   private CompletionStage<HttpResponse> unsilence(Call call) {

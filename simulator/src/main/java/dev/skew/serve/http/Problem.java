@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,15 @@ final class Problem extends RuntimeException {
   /** A bad request that an exception's message explains. */
   static Problem badRequest(Exception cause) {
     return badRequest(String.valueOf(cause.getMessage()));
+  }
+
+  /** Reads a field of a request, and responds with 400 if the reader rejects its value. */
+  static <T> T parse(String field, Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
+      throw badRequest(field + ": " + e.getMessage());
+    }
   }
 
   /** A 400 response that lists the problems of a file or a field. */

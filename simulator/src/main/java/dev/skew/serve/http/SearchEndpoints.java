@@ -131,12 +131,7 @@ record SearchEndpoints(Searches searches, ScenarioFolder scenarios, Founder foun
   }
 
   private static Duration grace(@Nullable String text, Duration duration) {
-    Duration grace;
-    try {
-      grace = Quantities.duration(text == null ? "2m" : text);
-    } catch (IllegalArgumentException e) {
-      throw Problem.badRequest("grace: " + e.getMessage());
-    }
+    Duration grace = Problem.parse("grace", () -> Quantities.duration(text == null ? "2m" : text));
     if (grace.toSeconds() < 1 || grace.compareTo(duration) > 0) {
       throw Problem.badRequest(
           "grace must be between 1s and the scenario's duration (%s), got %s"

@@ -71,15 +71,11 @@ record TuningRequest(
   }
 
   Gate gate() {
-    try {
-      return new Gate(
-          require == null ? List.of() : Requirement.parse(require),
-          monitoring().routing() != null,
-          Boolean.TRUE.equals(allowUntested),
-          Boolean.TRUE.equals(allowUndelivered));
-    } catch (IllegalArgumentException e) {
-      throw Problem.badRequest("require: " + e.getMessage());
-    }
+    return new Gate(
+        require == null ? List.of() : Problem.parse("require", () -> Requirement.parse(require)),
+        monitoring().routing() != null,
+        Boolean.TRUE.equals(allowUntested),
+        Boolean.TRUE.equals(allowUndelivered));
   }
 
   Map<String, Double> rates() {
@@ -90,21 +86,13 @@ record TuningRequest(
       throw Problem.badRequest(
           "baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
     }
-    Map<String, Double> rates = new TreeMap<>();
-    baseline
-        .properties()
-        .forEach(
-            each ->
-                rates.put(
-                    each.getKey(),
-                    each.getValue().isNumber() ? each.getValue().asDouble() : Double.NaN));
-    try {
-      return baseline.isTextual()
-          ? RoutineRates.parse(baseline.asText())
-          : RoutineRates.checked(rates);
-    } catch (IllegalArgumentException e) {
-      throw Problem.badRequest("baseline: " + e.getMessage());
+    if (baseline.isTextual()) {
+      return Problem.parse("baseline", () -> RoutineRates.parse(baseline.asText()));
     }
+    Map<String, Double> rates = new TreeMap<>();
+    baseline.forEachEntry(
+        (event, rate) -> rates.put(event, rate.isNumber() ? rate.asDouble() : Double.NaN));
+    return Problem.parse("baseline", () -> RoutineRates.checked(rates));
   }
 
   Seeds seeds() {
