@@ -11,11 +11,13 @@ import java.util.stream.Collectors;
 /** Which faults were tried where, how strong and with which others, and what became of it. */
 final class Coverage {
 
-  private final Map<FaultKind, Count[][]> counts = new LinkedHashMap<>();
+  private final Map<Variant, Count> counts = new LinkedHashMap<>();
   private final Map<Pair, Count> pairs = new LinkedHashMap<>();
 
   /** Two kinds, in the order of the menu. */
   private record Pair(FaultKind one, FaultKind other) {}
+
+  private record Variant(FaultKind kind, int target, int strength) {}
 
   private static final class Count {
 
@@ -31,15 +33,14 @@ final class Coverage {
   }
 
   Coverage(List<FaultKind> kinds) {
-    for (FaultKind kind : kinds) {
-      Count[][] places = new Count[kind.targets().size()][kind.strengths().size()];
-      for (Count[] place : places) {
-        for (int strength = 0; strength < place.length; strength++) {
-          place[strength] = new Count();
+    for (int i = 0; i < kinds.size(); i++) {
+      FaultKind kind = kinds.get(i);
+      for (int target = 0; target < kind.targets().size(); target++) {
+        for (int strength = 0; strength < kind.strengths().size(); strength++) {
+          counts.put(new Variant(kind, target, strength), new Count());
         }
       }
-      counts.keySet().forEach(earlier -> pairs.put(new Pair(earlier, kind), new Count()));
-      counts.put(kind, places);
+      kinds.subList(0, i).forEach(earlier -> pairs.put(new Pair(earlier, kind), new Count()));
     }
   }
 
@@ -59,7 +60,8 @@ final class Coverage {
   }
 
   private Count count(PlacedFault fault) {
-    return Objects.requireNonNull(counts.get(fault.kind()))[fault.target()][fault.strength()];
+    return Objects.requireNonNull(
+        counts.get(new Variant(fault.kind(), fault.target(), fault.strength())));
   }
 
   /** Every two kinds that could be tried together. */
@@ -76,21 +78,15 @@ final class Coverage {
   List<Tried> tried() {
     List<Tried> all = new ArrayList<>();
     counts.forEach(
-        (kind, places) -> {
-          for (int target = 0; target < places.length; target++) {
-            for (int strength = 0; strength < places[target].length; strength++) {
-              Count count = places[target][strength];
-              all.add(
-                  new Tried(
-                      kind.name(),
-                      kind.targets().get(target),
-                      kind.strengths().get(strength),
-                      count.runs,
-                      count.outages,
-                      count.breaches));
-            }
-          }
-        });
+        (each, count) ->
+            all.add(
+                new Tried(
+                    each.kind.name(),
+                    each.kind.targets().get(each.target),
+                    each.kind.strengths().get(each.strength),
+                    count.runs,
+                    count.outages,
+                    count.breaches)));
     return all;
   }
 }

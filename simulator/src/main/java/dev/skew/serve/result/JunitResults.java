@@ -3,13 +3,12 @@ package dev.skew.serve.result;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
-import dev.skew.rehearse.simulation.Report.ViolationReport;
 import java.io.PrintStream;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -179,15 +178,8 @@ public final class JunitResults implements Results {
 
     static Suite ofSomeSeeds(SweepSummary summary) {
       List<Case> cases = new ArrayList<>();
-      Consumer<Map.Entry<String, Integer>> add =
-          expectation ->
-              cases.add(
-                  new Case(
-                      expectation.getKey(),
-                      expectation.getValue() > 0
-                          ? ""
-                          : "met in none of " + Words.count(summary.runs(), "run")));
-      summary.metInSome().entrySet().forEach(add);
+      String never = "met in none of " + Words.count(summary.runs(), "run");
+      summary.metInSome().forEach((what, met) -> cases.add(new Case(what, met > 0 ? "" : never)));
       return new Suite("at least one seed", "sweep", 0, "", cases, "");
     }
 
@@ -211,16 +203,11 @@ public final class JunitResults implements Results {
       if (report.violations().isEmpty()) {
         return othersExplainIt ? "" : "the run failed";
       }
-      StringBuilder text = new StringBuilder();
-      for (ViolationReport violation : report.violations()) {
-        text.append(text.length() == 0 ? "" : "; ")
-            .append(violation.invariant())
-            .append(" at ")
-            .append(Words.clock(violation.atNanos()))
-            .append(": ")
-            .append(violation.detail());
-      }
-      return text.toString();
+      return report.violations().stream()
+          .map(
+              each ->
+                  each.invariant() + " at " + Words.clock(each.atNanos()) + ": " + each.detail())
+          .collect(Collectors.joining("; "));
     }
   }
 

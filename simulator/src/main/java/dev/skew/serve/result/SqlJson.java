@@ -41,19 +41,18 @@ public final class SqlJson {
 
   /** Reads what {@link #write} writes. */
   public static SqlAnswer read(JsonNode json) {
-    List<Column> columns = new ArrayList<>();
-    json.path("columns")
-        .forEach(
-            each ->
-                columns.add(new Column(each.path("name").asText(), each.path("type").asText())));
+    List<Column> columns =
+        json.path("columns")
+            .valueStream()
+            .map(each -> new Column(each.path("name").asText(), each.path("type").asText()))
+            .toList();
     List<List<@Nullable Object>> rows = new ArrayList<>();
     for (JsonNode each : json.path("rows")) {
       List<@Nullable Object> row = new ArrayList<>();
       each.forEach(value -> row.add(value(value)));
       rows.add(row);
     }
-    List<String> hints = new ArrayList<>();
-    json.path("hints").forEach(each -> hints.add(each.asText()));
+    List<String> hints = json.path("hints").valueStream().map(JsonNode::asText).toList();
     return new SqlAnswer(
         columns, rows, json.path("cut").asBoolean(), json.path("vertical").asBoolean(), hints);
   }

@@ -106,28 +106,14 @@ public final class SweepSummary {
   }
 
   /** One criterion over all runs. */
-  public static final class Judged {
-
-    private final String name;
-    private final String title;
-    private final Map<Criterion.Judgement, Integer> counts =
-        new EnumMap<>(Criterion.Judgement.class);
+  public record Judged(String name, String title, Map<Criterion.Judgement, Integer> counts) {
 
     private Judged(Criterion criterion) {
-      this.name = criterion.name();
-      this.title = criterion.title();
+      this(criterion.name(), criterion.title(), new EnumMap<>(Criterion.Judgement.class));
     }
 
     private void add(Criterion.Judgement judgement) {
       counts.merge(judgement, 1, Integer::sum);
-    }
-
-    public String name() {
-      return name;
-    }
-
-    public String title() {
-      return title;
     }
 
     public int count(Criterion.Judgement judgement) {
