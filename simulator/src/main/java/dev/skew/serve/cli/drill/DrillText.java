@@ -55,7 +55,7 @@ final class DrillText {
     }
     failures(drill);
     out.println();
-    out.println(painted(score.medal(), score.medal().label()));
+    out.println(painted(score.medal().label()));
     out.printf(
         "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());
   }
@@ -75,12 +75,14 @@ final class DrillText {
   }
 
   private void mark(String what, Mark mark) {
-    out.printf(
-        "  %s  %-10s  %s%n",
-        painted(mark.medal(), "%-6s".formatted(mark.medal().label())), what, mark.evidence());
+    mark(what, mark.medal().label(), mark.evidence());
   }
 
-  private String painted(Medal medal, String text) {
-    return console.paint(medal == Medal.FAIL ? Paint.BAD : Paint.GOOD, text);
+  void mark(String what, String medal, String evidence) {
+    out.printf("  %s  %-10s  %s%n", painted("%-6s".formatted(medal)), what, evidence);
+  }
+
+  String painted(String medal) {
+    return console.paint(medal.startsWith(Medal.FAIL.label()) ? Paint.BAD : Paint.GOOD, medal);
   }
 }

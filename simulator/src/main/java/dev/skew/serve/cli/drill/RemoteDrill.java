@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.MonitoringOptions;
@@ -138,18 +137,14 @@ final class RemoteDrill {
     }
     mark(console, "diagnosis", score.path("calm"));
     mark(console, "data loss", score.path("dataLoss"));
-    console.out().println(painted(console, score.path("medal").asText()));
+    console.out().println(new DrillText(console).painted(score.path("medal").asText()));
   }
 
   private static void mark(Console console, String what, JsonNode mark) {
     if (mark.isObject()) {
-      String medal = painted(console, "%-6s".formatted(mark.path("medal").asText()));
-      console.out().printf("  %s  %-10s  %s%n", medal, what, mark.path("evidence").asText());
+      new DrillText(console)
+          .mark(what, mark.path("medal").asText(), mark.path("evidence").asText());
     }
-  }
-
-  private static String painted(Console console, String medal) {
-    return console.paint(medal.startsWith("fail") ? Paint.BAD : Paint.GOOD, medal);
   }
 
   private static String clock(JsonNode seconds) {
