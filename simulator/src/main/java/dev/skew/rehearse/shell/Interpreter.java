@@ -10,8 +10,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Runs lines: lists, pipes and variables. What a command does is for others to know. */
-final class Interpreter {
+/**
+ * Runs lines: lists, pipes and variables. What a command does is for others to know.
+ *
+ * @param variables that lines set and use
+ * @param programs runs what no shell does itself
+ */
+record Interpreter(Map<String, String> variables, Tool programs) {
 
   private static final int BAD_SYNTAX = 2;
 
@@ -22,18 +27,6 @@ final class Interpreter {
   private static final int MOST_CHARACTERS = 4_000_000;
 
   private static final Pattern BEFORE_PROGRAM = Pattern.compile("(?s)\\w+=.*|sudo|export");
-
-  private final Map<String, String> variables;
-  private final Tool programs;
-
-  /**
-   * @param variables that lines set and use
-   * @param programs runs what no shell does itself
-   */
-  Interpreter(Map<String, String> variables, Tool programs) {
-    this.variables = variables;
-    this.programs = programs;
-  }
 
   /**
    * Runs a line.

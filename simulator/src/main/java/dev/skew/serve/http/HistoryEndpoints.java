@@ -47,34 +47,21 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
-/** What has happened, to keep and to judge. */
-final class HistoryEndpoints {
+/**
+ * What has happened, to keep and to judge.
+ *
+ * @param version of this program, for recordings
+ * @param blocking for runs that are lived through again
+ */
+record HistoryEndpoints(
+    Sandboxes sandboxes,
+    Founder founder,
+    BudgetedRunner runner,
+    String version,
+    Executor blocking) {
 
   /** How long an upload is verified before the reply. The sandbox verifies the rest as it runs. */
   private static final long VERIFY_NANOS = 5_000_000_000L;
-
-  private final Sandboxes sandboxes;
-  private final Founder founder;
-  private final String version;
-  private final BudgetedRunner runner;
-  private final Executor blocking;
-
-  /**
-   * @param version of this program, for recordings
-   * @param blocking for runs that are lived through again
-   */
-  HistoryEndpoints(
-      Sandboxes sandboxes,
-      Founder founder,
-      BudgetedRunner runner,
-      String version,
-      Executor blocking) {
-    this.sandboxes = sandboxes;
-    this.founder = founder;
-    this.version = version;
-    this.runner = runner;
-    this.blocking = blocking;
-  }
 
   List<Endpoint> all() {
     return List.of(

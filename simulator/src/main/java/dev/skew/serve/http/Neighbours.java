@@ -26,8 +26,12 @@ import org.apache.pekko.http.javadsl.model.ws.WebSocketUpgradeResponse;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Flow;
 
-/** The other servers of a cluster, to which requests about their sandboxes are passed on. */
-final class Neighbours {
+/**
+ * The other servers of a cluster, to which requests about their sandboxes are passed on.
+ *
+ * @param url by which the others reach this server; empty where there are none
+ */
+record Neighbours(ActorSystem<?> system, String url) {
 
   /** Keeps two servers that each take the other for the right one from playing ball. */
   private static final String PASSED_ON = "X-Skew-Passed-On";
@@ -38,17 +42,6 @@ final class Neighbours {
    */
   private static final Set<String> OF_THE_FIRST =
       Set.of("host", "origin", "connection", "expect", "timeout-access", "upgrade");
-
-  private final ActorSystem<?> system;
-  private final String url;
-
-  /**
-   * @param url by which the others reach this server; empty where there are none
-   */
-  Neighbours(ActorSystem<?> system, String url) {
-    this.system = system;
-    this.url = url;
-  }
 
   /** Whether this is the only server. */
   boolean areNone() {

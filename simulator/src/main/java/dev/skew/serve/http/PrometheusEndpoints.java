@@ -20,22 +20,15 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
-/** A sandbox as a data source of Grafana and promtool, and as a target of a real Prometheus. */
-final class PrometheusEndpoints {
+/**
+ * A sandbox as a data source of Grafana and promtool, and as a target of a real Prometheus.
+ *
+ * @param queryTime for queries that do not ask for another
+ */
+record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTime) {
 
   private static final String OWN_CLOCK = "/api/sandboxes/{id}/prometheus-virtual/api/v1/{path...}";
   private static final String WALL_CLOCK = "/api/sandboxes/{id}/prometheus/api/v1/{path...}";
-
-  private final Sandboxes sandboxes;
-  private final Duration queryTime;
-
-  /**
-   * @param queryTime for queries that do not ask for another
-   */
-  PrometheusEndpoints(Sandboxes sandboxes, Duration queryTime) {
-    this.sandboxes = sandboxes;
-    this.queryTime = queryTime;
-  }
 
   List<Endpoint> all() {
     return List.of(

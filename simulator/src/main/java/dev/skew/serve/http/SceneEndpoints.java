@@ -34,24 +34,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** What a picture of the cluster is made from. */
-final class SceneEndpoints {
+/**
+ * What a picture of the cluster is made from.
+ *
+ * @param blocking for runs that are lived through again
+ */
+record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
 
   private static final long LONGEST_NANOS = 10 * SimTime.SECOND;
   private static final int MOST_MESSAGES = 50_000;
-
-  private final Sandboxes sandboxes;
-  private final BudgetedRunner runner;
-  private final Executor blocking;
-
-  /**
-   * @param blocking for runs that are lived through again
-   */
-  SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
-    this.sandboxes = sandboxes;
-    this.runner = runner;
-    this.blocking = blocking;
-  }
 
   List<Endpoint> all() {
     return List.of(

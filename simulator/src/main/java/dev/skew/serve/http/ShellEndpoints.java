@@ -24,26 +24,17 @@ import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
 
-/** The shell of whoever is on call: a line in, what it prints out, over one connection or many. */
-final class ShellEndpoints {
+/**
+ * The shell of whoever is on call: a line in, what it prints out, over one connection or many.
+ *
+ * @param drill answers what is said there and not typed
+ */
+record ShellEndpoints(Sandboxes sandboxes, ActorSystem<?> system, DrillEndpoints drill) {
 
   /** In characters: enough to be told that a shell takes less. */
   private static final long LONGEST_LINE = 100_000;
 
   private static final Duration LINE_PATIENCE = Duration.ofSeconds(10);
-
-  private final Sandboxes sandboxes;
-  private final ActorSystem<?> system;
-  private final DrillEndpoints drill;
-
-  /**
-   * @param drill answers what is said there and not typed
-   */
-  ShellEndpoints(Sandboxes sandboxes, ActorSystem<?> system, DrillEndpoints drill) {
-    this.sandboxes = sandboxes;
-    this.system = system;
-    this.drill = drill;
-  }
 
   List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/shell";

@@ -29,21 +29,12 @@ import java.util.stream.Collectors;
 /**
  * Tells why an expression yields nothing, though the series that it asks for exist: it looks for
  * the part that has no answer while all that it is made of has one.
+ *
+ * @param answers what a vector is then, or was over a span
  */
-final class EmptyAnswer {
+record EmptyAnswer(Function<Expr, PromqlResult> answers) {
 
   private static final MathContext DIGITS = new MathContext(4);
-
-  private final Function<Expr, PromqlResult> answers;
-
-  /**
-   * One for a time.
-   *
-   * @param answers what a vector is then, or was over a span
-   */
-  EmptyAnswer(Function<Expr, PromqlResult> answers) {
-    this.answers = answers;
-  }
 
   Optional<Reason> in(Expr expression) {
     if (expression instanceof Parens parens) {
