@@ -39,8 +39,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
 /** What engineers look at: dashboards, alerts, tables. */
@@ -159,17 +163,12 @@ final class ObservationEndpoints {
     return call.json(Taking.class)
         .thenCompose(
             taking ->
-                sandboxes
-                    .look(call.id(), world -> firing(world, fingerprint))
-                    .thenCompose(
-                        nowNanos ->
-                            sandboxes.<Handling>ask(
-                                call.id(),
-                                replyTo ->
-                                    new SandboxProtocol.Acknowledge(
-                                        fingerprint,
-                                        new Acknowledgement(nowNanos, named(taking.by())),
-                                        replyTo))))
+                handle(
+                    call,
+                    world -> firing(world, fingerprint),
+                    (now, replyTo) ->
+                        new SandboxProtocol.Acknowledge(
+                            fingerprint, new Acknowledgement(now, named(taking.by())), replyTo)))
         .thenApply(handling -> Bodies.json(json -> acknowledged(json, handling)));
   }
 
@@ -249,44 +248,35 @@ final class ObservationEndpoints {
 
   private CompletionStage<HttpResponse> silence(Call call) {
     return call.json(SilenceOrder.class)
-        .thenCompose(
-            order -> {
-              if (order.matchers() == null
-                  || order.matchers().isEmpty()
-                  || order.matchers().contains(null)) {
-                throw Problem.badRequest(
-                    "matchers is required: a non-empty list without null entries");
-              }
-              List<Matcher> matchers =
-                  order.matchers().stream().map(MatcherOrder::matcher).toList();
-              if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
-                throw Problem.badRequest(
-                    "at least one matcher must not match the empty string; to silence all"
-                        + " alerts, use alertname=~\".+\"");
-              }
-              long delay = nanos("delay", order.delay(), "0s");
-              long lasting = nanos("duration", order.duration(), "1h");
-              if (lasting == 0) {
-                throw Problem.badRequest("duration: must be greater than zero");
-              }
-              return sandboxes
-                  .look(call.id(), World::nowNanos)
-                  .thenCompose(
-                      now ->
-                          sandboxes.<Handling>ask(
-                              call.id(),
-                              replyTo ->
-                                  new SandboxProtocol.Silence(
-                                      new Silencing(
-                                          UUID.randomUUID().toString(),
-                                          matchers,
-                                          now + delay,
-                                          now + delay + lasting,
-                                          named(order.createdBy()),
-                                          order.comment() == null ? "" : order.comment()),
-                                      replyTo)));
-            })
+        .thenCompose(order -> silence(call, order))
         .thenApply(ObservationEndpoints::silences);
+  }
+
+  private CompletionStage<Handling> silence(Call call, SilenceOrder order) {
+    if (order.matchers() == null || order.matchers().isEmpty() || order.matchers().contains(null)) {
+      throw Problem.badRequest("matchers is required: a non-empty list without null entries");
+    }
+    List<Matcher> matchers = order.matchers().stream().map(MatcherOrder::matcher).toList();
+    if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
+      throw Problem.badRequest(
+          "at least one matcher must not match the empty string; to silence all"
+              + " alerts, use alertname=~\".+\"");
+    }
+    long delay = nanos("delay", order.delay(), "0s");
+    long lasting = nanos("duration", order.duration(), "1h");
+    if (lasting == 0) {
+      throw Problem.badRequest("duration: must be greater than zero");
+    }
+    String id = UUID.randomUUID().toString();
+    String by = named(order.createdBy());
+    String comment = order.comment() == null ? "" : order.comment();
+    return handle(
+        call,
+        World::nowNanos,
+        (now, replyTo) ->
+            new SandboxProtocol.Silence(
+                new Silencing(id, matchers, now + delay, now + delay + lasting, by, comment),
+                replyTo));
   }
 
   private static long nanos(String name, @Nullable String duration, String usual) {
@@ -299,13 +289,21 @@ final class ObservationEndpoints {
     if (call.sandbox().handling().silences().stream().noneMatch(each -> each.id().equals(id))) {
       throw new Problem(StatusCodes.NOT_FOUND, "unknown silence " + id);
     }
-    return sandboxes
-        .look(call.id(), World::nowNanos)
-        .thenCompose(
-            now ->
-                sandboxes.<Handling>ask(
-                    call.id(), replyTo -> new SandboxProtocol.Unsilence(id, now, replyTo)))
+    return handle(
+            call,
+            World::nowNanos,
+            (now, replyTo) -> new SandboxProtocol.Unsilence(id, now, replyTo))
         .thenApply(ObservationEndpoints::silences);
+  }
+
+  /** Reads the virtual time of the sandbox, and sends it a command that is dated with it. */
+  private CompletionStage<Handling> handle(
+      Call call,
+      Function<World, Long> clock,
+      BiFunction<Long, ActorRef<StatusReply<Handling>>, SandboxProtocol.Command> command) {
+    return sandboxes
+        .look(call.id(), clock)
+        .thenCompose(now -> sandboxes.ask(call.id(), replyTo -> command.apply(now, replyTo)));
   }
 
   /**
