@@ -70,16 +70,8 @@ public final class Shell {
    * @param site follows the run, which has begun
    * @param monitoring does so too
    * @param checklists are told what is typed
+   * @param alerts the history that the {@code alerts} command shows, by virtual time
    */
-  public Shell(SiteRecorder site, Monitoring monitoring, Checklists checklists) {
-    this(
-        site,
-        monitoring,
-        checklists,
-        atNanos -> monitoring.alerts(monitoring.scenario().model().routing(), atNanos));
-  }
-
-  /** A shell whose {@code alerts} command shows the given history, by virtual time. */
   public Shell(
       SiteRecorder site,
       Monitoring monitoring,

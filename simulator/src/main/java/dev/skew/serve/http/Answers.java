@@ -24,10 +24,6 @@ final class Answers {
    * @param folder such as {@code /api/sweeps}
    * @param begin is given the id
    */
-  static CompletionStage<HttpResponse> begun(
-      String folder, Function<String, CompletionStage<?>> begin) {
-    return begun(folder, MonitoringNotes.NONE, begin);
-  }
 
   /** The same with notes on the files of the request. */
   static CompletionStage<HttpResponse> begun(

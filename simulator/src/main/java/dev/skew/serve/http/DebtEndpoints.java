@@ -10,6 +10,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.http.Endpoint.Access;
+import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sweep.Sweeps;
 import dev.skew.serve.sweep.Trade;
 import dev.skew.serve.sweep.Workload;
@@ -73,7 +74,8 @@ record DebtEndpoints(
               long first = order.firstSeed() == null ? 1 : order.firstSeed();
               long last = order.lastSeed() == null ? first + 9 : order.lastSeed();
               SweepEndpoints.requireSeeds(first, last, 2, MOST_SEEDS);
-              return Answers.begun("/api/debts", id -> sweeps.begin(id, trade, first, last));
+              return Answers.begun(
+                  "/api/debts", MonitoringNotes.NONE, id -> sweeps.begin(id, trade, first, last));
             });
   }
 

@@ -47,9 +47,6 @@ public final class MemoryBudget {
   }
 
   /** Why a scenario is too large to start; empty if it fits. */
-  public Optional<String> refusal(Scenario scenario) {
-    return refusal(scenario, List.of());
-  }
 
   /** The same with these rules. */
   public Optional<String> refusal(Scenario scenario, List<RuleGroup> rules) {
