@@ -34,11 +34,7 @@ public final class AlertJson {
       instant(json, "firedAt", alerts, each.firedAtMillis());
       instant(json, "resolvedAt", alerts, each.endedAtMillis());
       double value = each.value();
-      if (Double.isFinite(value)) {
-        json.writeNumberField("value", JsonNumbers.number(value));
-      } else {
-        json.writeNullField("value");
-      }
+      json.writeNumberField("value", Double.isFinite(value) ? JsonNumbers.number(value) : null);
       JsonText.strings(json, "annotations", each.annotations());
       json.writeEndObject();
     }
@@ -60,11 +56,8 @@ public final class AlertJson {
   private static void instant(
       JsonGenerator json, String field, AlertHistory alerts, OptionalLong millis)
       throws IOException {
-    if (millis.isPresent()) {
-      json.writeNumberField(field, JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())));
-    } else {
-      json.writeNullField(field);
-    }
+    json.writeNumberField(
+        field, millis.isPresent() ? JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())) : null);
   }
 
   /** By which an Alertmanager names an alert: FNV-1a over its labels, 16 hexadecimal digits. */

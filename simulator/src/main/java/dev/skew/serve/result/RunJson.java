@@ -65,11 +65,9 @@ public final class RunJson {
 
   private static void numbers(JsonGenerator json, Map<String, Number> numbers) throws IOException {
     for (Map.Entry<String, Number> number : numbers.entrySet()) {
-      if (Double.isFinite(number.getValue().doubleValue())) {
-        json.writeNumberField(number.getKey(), JsonNumbers.number(number.getValue()));
-      } else {
-        json.writeNullField(number.getKey());
-      }
+      boolean isFinite = Double.isFinite(number.getValue().doubleValue());
+      json.writeNumberField(
+          number.getKey(), isFinite ? JsonNumbers.number(number.getValue()) : null);
     }
   }
 

@@ -13,7 +13,6 @@ import dev.skew.serve.result.Words;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,8 +124,7 @@ final class RemoteDrill {
 
   private static void write(Console console, JsonNode score) {
     for (JsonNode fault : score.path("faults")) {
-      List<String> nodes = new ArrayList<>();
-      fault.path("nodes").forEach(node -> nodes.add(node.asText()));
+      List<String> nodes = fault.path("nodes").valueStream().map(JsonNode::asText).toList();
       console
           .out()
           .printf(
