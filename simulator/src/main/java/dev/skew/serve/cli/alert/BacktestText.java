@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.alert;
 
+import static dev.skew.serve.cli.console.Console.printable;
+
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.pager.Page;
@@ -240,9 +242,5 @@ final class BacktestText {
 
   private void line(String text) {
     console.out().println(printable(text).stripTrailing());
-  }
-
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cc}", " ");
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.alert;
 
+import static dev.skew.serve.cli.console.Console.printable;
+
 import dev.skew.rehearse.tune.FaultResponse;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
@@ -99,9 +101,5 @@ final class TuneText {
   private String painted(String line) {
     return line.replace(": met,", ": " + console.paint(Paint.GOOD, "met") + ",")
         .replace(": not met,", ": " + console.paint(Paint.BAD, "not met") + ",");
-  }
-
-  private static String printable(String text) {
-    return text.replaceAll("\\p{Cc}", " ");
   }
 }

@@ -58,8 +58,13 @@ public record Console(
 
   /** Makes text one line, truncated if it would wrap on the terminal. */
   public String fit(String text) {
-    String line = text.replaceAll("\\p{Cc}", " ");
+    String line = printable(text);
     return isTerminal() && line.length() > columns ? line.substring(0, columns - 1) + "…" : line;
+  }
+
+  /** Replaces control characters, with which a file could send commands to the terminal. */
+  public static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", " ");
   }
 
   public String paint(Paint paint, String text) {

@@ -30,6 +30,14 @@ public final class Threads implements Crew, AutoCloseable {
     return jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
   }
 
+  public static void removeShutdownHook(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException e) {
+      // The process is ending by an interrupt, and the hook is at work already.
+    }
+  }
+
   static ExecutorService daemons(int count, String name) {
     return Executors.newFixedThreadPool(
         count,

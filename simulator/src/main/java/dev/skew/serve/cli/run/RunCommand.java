@@ -268,7 +268,7 @@ public final class RunCommand implements Callable<Integer> {
               });
     } finally {
       output.close();
-      forget(sayWhatIsKnown);
+      Threads.removeShutdownHook(sayWhatIsKnown);
     }
     return summary.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }
@@ -281,13 +281,5 @@ public final class RunCommand implements Callable<Integer> {
         + watching.arguments()
         + (until == null ? "" : " --until " + until)
         + " --seed";
-  }
-
-  private static void forget(Thread hook) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
-      // The process is ending by an interrupt, and the hook is at work already.
-    }
   }
 }

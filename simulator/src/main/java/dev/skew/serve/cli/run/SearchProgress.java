@@ -2,6 +2,7 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.result.Words;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -99,10 +100,6 @@ final class SearchProgress implements AutoCloseable {
   @Override
   public void close() {
     console.clearLive();
-    try {
-      Runtime.getRuntime().removeShutdownHook(interrupted);
-    } catch (IllegalStateException e) {
-      // The process is ending by an interrupt, and the hook is at work already.
-    }
+    Threads.removeShutdownHook(interrupted);
   }
 }
