@@ -272,6 +272,7 @@ public final class Queries {
   }
 
   /** On one line, whatever is in it. */
+  /** A value on one line, whatever is in it. */
   public static String shown(@Nullable Object value) {
     return value == null ? "NULL" : value.toString().replaceAll("\\p{Cntrl}", " ");
   }

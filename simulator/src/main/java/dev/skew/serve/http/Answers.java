@@ -23,9 +23,8 @@ final class Answers {
    *
    * @param folder such as {@code /api/sweeps}
    * @param begin is given the id
+   * @param notes on the files of the request
    */
-
-  /** The same with notes on the files of the request. */
   static CompletionStage<HttpResponse> begun(
       String folder, MonitoringNotes notes, Function<String, CompletionStage<?>> begin) {
     String id = UUID.randomUUID().toString().substring(0, 8);

@@ -200,6 +200,7 @@ final class Sweep extends AbstractBehavior<Sweep.Command> {
     json.writeNumberField("done", runs.size());
     json.writeBooleanField("over", isOver);
     json.writeObjectField("stoppedSeed", stopped);
+    // The ledger needs two seeds that are done on both sides, and leaves out stopped runs.
     Trade trade = order.trade();
     if (trade == null || with.size() < 2) {
       json.writeNullField("ledger");

@@ -86,7 +86,10 @@ public record RuleFiles(
     }
   }
 
-  /** Rules that promtool cannot load as they are get a plain copy beside the test. */
+  /**
+   * Writes what they find in a run as a file that promtool tests, and the shipped ones beside it.
+   * Rules that promtool cannot load as they are get a plain copy beside the test.
+   */
   void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn)
       throws IOException {
     Path folder = target.toAbsolutePath().normalize().getParent();
