@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes JSON with Jackson's streaming API. Decimals are written without an exponent. */
 public final class JsonText {
@@ -61,6 +63,20 @@ public final class JsonText {
     json.writeStartObject();
     fields.writeTo(json);
     json.writeEndObject();
+  }
+
+  /** Writes a field with a number of at most six decimals; null unless it is finite. */
+  public static void number(JsonGenerator json, String field, @Nullable Number value)
+      throws IOException {
+    json.writeFieldName(field);
+    if (value == null || !Double.isFinite(value.doubleValue())) {
+      json.writeNull();
+    } else {
+      json.writeNumber(
+          BigDecimal.valueOf(Math.rint(value.doubleValue() * 1e6) / 1e6)
+              .stripTrailingZeros()
+              .toPlainString());
+    }
   }
 
   /** Writes a field with an array of objects. */

@@ -1,10 +1,7 @@
 package dev.skew.observe.alert;
 
 import dev.skew.kernel.text.BadFileException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.skew.kernel.text.BundledText;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,13 +75,6 @@ public enum RulePack {
 
   /** The text of the version of this file in a class path directory. */
   public String text(String directory) {
-    try (InputStream in = RulePack.class.getResourceAsStream(directory + fileName)) {
-      if (in == null) {
-        throw new IllegalStateException("missing built-in rule file rules/" + fileName);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledText.read(RulePack.class, directory + fileName);
   }
 }

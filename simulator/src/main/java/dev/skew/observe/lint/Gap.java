@@ -1,10 +1,10 @@
 package dev.skew.observe.lint;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +24,7 @@ public record Gap(
   }
 
   /** Why there is no data. */
-  public enum Cause {
+  public enum Cause implements Keyword {
     UNKNOWN_METRIC,
     LABEL_MISMATCH,
     /** Both operands have series, but vector matching pairs none of them. */
@@ -34,12 +34,7 @@ public record Gap(
     /** An offset reaches back before the first sample. */
     LONG_OFFSET,
     /** The input of a histogram function has no {@code le} label. */
-    NO_BUCKETS;
-
-    /** The name in JSON output. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NO_BUCKETS
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.skew.observe.log;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +28,11 @@ public record LogLine(
   }
 
   /** How much a line matters to whoever wrote it. */
-  public enum Level {
+  public enum Level implements Keyword {
     DEBUG,
     INFO,
     WARN,
-    ERROR;
-
-    /** The name as log files write it. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    ERROR
   }
 
   /** What happened, in kebab-case. */

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.drill;
 
-import java.util.Locale;
+import dev.skew.kernel.text.Keyword;
 
 /** What a drill can earn, the best first. A bound belongs to the better medal. */
-public enum Medal {
+public enum Medal implements Keyword {
   GOLD,
   SILVER,
   BRONZE,
@@ -43,9 +43,5 @@ public enum Medal {
 
   Medal orWorse(Medal other) {
     return compareTo(other) >= 0 ? this : other;
-  }
-
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -2,7 +2,6 @@ package dev.skew.rehearse.drill;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -31,7 +30,7 @@ public final class ScoreJson {
     json.writeArrayFieldStart("claims");
     for (Score.Judged each : score.claims()) {
       json.writeStartObject();
-      number(json, "at", each.claim().atNanos() / 1e9);
+      JsonText.number(json, "at", each.claim().atNanos() / 1e9);
       json.writeStringField("who", each.claim().who());
       json.writeStringField("claim", each.claim().line());
       json.writeBooleanField("right", each.isRight());
@@ -41,7 +40,7 @@ public final class ScoreJson {
     json.writeArrayFieldStart("hints");
     for (Hints.Hint each : score.hints()) {
       json.writeStartObject();
-      number(json, "at", each.asked().atNanos() / 1e9);
+      JsonText.number(json, "at", each.asked().atNanos() / 1e9);
       json.writeStringField("who", each.asked().who());
       json.writeStringField("text", each.text());
       json.writeEndObject();
@@ -54,8 +53,8 @@ public final class ScoreJson {
     json.writeStringField("class", fault.what().label());
     json.writeStringField("command", fault.command());
     JsonText.strings(json, "nodes", fault.nodes());
-    number(json, "began", fault.beganNanos() / 1e9);
-    number(
+    JsonText.number(json, "began", fault.beganNanos() / 1e9);
+    JsonText.number(
         json,
         "resolved",
         fault.isResolved() ? fault.resolvedNanos() / 1e9 : Double.POSITIVE_INFINITY);
@@ -69,17 +68,8 @@ public final class ScoreJson {
     }
     json.writeObjectFieldStart(field);
     json.writeStringField("medal", mark.get().medal().label());
-    number(json, "value", mark.get().value());
+    JsonText.number(json, "value", mark.get().value());
     json.writeStringField("evidence", mark.get().evidence());
     json.writeEndObject();
-  }
-
-  private static void number(JsonGenerator json, String field, double value) throws IOException {
-    json.writeFieldName(field);
-    if (Double.isFinite(value)) {
-      json.writeNumber(Quantities.number(Math.rint(value * 1e6) / 1e6));
-    } else {
-      json.writeNull();
-    }
   }
 }

@@ -1,9 +1,6 @@
 package dev.skew.rehearse.handbook;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.skew.kernel.text.BundledText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,17 +73,9 @@ public final class Handbook {
   }
 
   private static Page page(String name) {
-    String file = "/operations/" + name + ".md";
-    try (InputStream in = Handbook.class.getResourceAsStream(file)) {
-      if (in == null) {
-        throw new IllegalStateException("handbook page is missing from the build: " + file);
-      }
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      String markdown = SOURCE_OF_ANSWERS.matcher(text).replaceAll("");
-      String title = markdown.lines().findFirst().orElse("").replaceFirst("^# ", "");
-      return new Page(name, title, markdown);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = BundledText.read(Handbook.class, "/operations/" + name + ".md");
+    String markdown = SOURCE_OF_ANSWERS.matcher(text).replaceAll("");
+    String title = markdown.lines().findFirst().orElse("").replaceFirst("^# ", "");
+    return new Page(name, title, markdown);
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.ledger;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -44,19 +45,14 @@ public final class LedgerJson {
   private static void estimate(JsonGenerator json, String field, Estimate estimate)
       throws IOException {
     json.writeObjectFieldStart(field);
-    number(json, "mean", estimate.mean());
-    number(json, "low", estimate.low());
-    number(json, "high", estimate.high());
+    JsonText.number(json, "mean", estimate.mean());
+    JsonText.number(json, "low", estimate.low());
+    JsonText.number(json, "high", estimate.high());
     json.writeEndObject();
   }
 
   private static void date(JsonGenerator json, String field, Optional<LocalDate> date)
       throws IOException {
     json.writeStringField(field, date.map(LocalDate::toString).orElse(null));
-  }
-
-  private static void number(JsonGenerator json, String field, double value) throws IOException {
-    json.writeFieldName(field);
-    json.writeNumber(Quantities.number(Math.rint(value * 1e6) / 1e6));
   }
 }

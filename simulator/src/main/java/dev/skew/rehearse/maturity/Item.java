@@ -13,10 +13,10 @@ import static dev.skew.world.fault.spi.FaultClass.REORDERING;
 import static dev.skew.world.fault.spi.FaultClass.RETRY_STORM;
 import static dev.skew.world.fault.spi.FaultClass.SLOW_SERVICE;
 
-import java.util.Locale;
+import dev.skew.kernel.text.Keyword;
 
 /** What is worth up to five points. */
-public enum Item {
+public enum Item implements Keyword {
   CLOCK_DASHBOARD(
       Area.MONITORING,
       "a dashboard shows clock skew",
@@ -140,11 +140,6 @@ public enum Item {
   /** As a sentence that is more or less true. */
   public String title() {
     return title;
-  }
-
-  /** Its name in files: {@code clock-dashboard}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   Proof proof() {

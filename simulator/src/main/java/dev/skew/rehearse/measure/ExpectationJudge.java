@@ -1,6 +1,5 @@
 package dev.skew.rehearse.measure;
 
-import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Sentences;
@@ -78,10 +77,6 @@ final class ExpectationJudge {
     before = earlier;
   }
 
-  Expectation expectation() {
-    return expectation;
-  }
-
   long startNanos() {
     return startNanos;
   }
@@ -97,24 +92,9 @@ final class ExpectationJudge {
     return begun && !ended && atNanos <= endNanos ? meter : before;
   }
 
-  /** Of its meter; one that measures before the span too measures the same there. */
-  List<Class<? extends TraceEvent>> subjects() {
-    return meter.subjects();
-  }
-
-  /** Of its meter, too. */
-  boolean followsInvocations() {
-    return meter.followsInvocations();
-  }
-
-  /** Of its meter, too. */
-  boolean followsCompletions() {
-    return meter.followsCompletions();
-  }
-
-  /** Of its meter, too. */
-  boolean followsSteps() {
-    return meter.followsSteps();
+  /** The meter of the span. One that measures before it follows the same events. */
+  Meter meter() {
+    return meter;
   }
 
   /** Whether an operation is of the workload that the expectation is about. */

@@ -24,28 +24,14 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the meter for each measure, or finds the system that does. */
-final class Meters {
+record Meters(
+    Cluster cluster,
+    RecoveryWatch recovery,
+    Verdicts verdicts,
+    TelemetryWatch telemetry,
+    int exactSamples) {
 
   private static final Meter NOTHING = atNanos -> 0;
-
-  private final Cluster cluster;
-  private final RecoveryWatch recovery;
-  private final Verdicts verdicts;
-  private final TelemetryWatch telemetry;
-  private final int exactSamples;
-
-  Meters(
-      Cluster cluster,
-      RecoveryWatch recovery,
-      Verdicts verdicts,
-      TelemetryWatch telemetry,
-      int exactSamples) {
-    this.exactSamples = exactSamples;
-    this.cluster = cluster;
-    this.recovery = recovery;
-    this.verdicts = verdicts;
-    this.telemetry = telemetry;
-  }
 
   /** A measure of a system that the scenario does not have is 0. */
   Meter of(MeasureType type, WorkloadScope scope) {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 
 /** All who look on during a run and measure: one judge an expectation, one meter a measure. */
-public final class Observers implements StepObserver {
+public final class Observers implements StepObserver, HistoryObserver {
 
   /** Measures that every report holds, whatever its scenario expects. */
   private static final List<Measure> REPORTED =
@@ -103,13 +103,13 @@ public final class Observers implements StepObserver {
       }
     }
     for (ExpectationJudge judge : judges) {
-      if (judge.followsInvocations()) {
+      if (judge.meter().followsInvocations()) {
         invocationJudges.add(judge);
       }
-      if (judge.followsCompletions()) {
+      if (judge.meter().followsCompletions()) {
         completionJudges.add(judge);
       }
-      if (judge.followsSteps()) {
+      if (judge.meter().followsSteps()) {
         steppingJudges.add(judge);
       }
     }
@@ -126,7 +126,8 @@ public final class Observers implements StepObserver {
     }
     for (ExpectationJudge judge : judges) {
       trace.listen(
-          (atNanos, event) -> judge.meterAt(atNanos).onTrace(atNanos, event), judge.subjects());
+          (atNanos, event) -> judge.meterAt(atNanos).onTrace(atNanos, event),
+          judge.meter().subjects());
     }
   }
 
@@ -142,21 +143,6 @@ public final class Observers implements StepObserver {
       edges.add(judge.endNanos());
     }
     return edges;
-  }
-
-  /** Sees what the clients of a workload's store ask. */
-  public HistoryObserver history() {
-    return new HistoryObserver() {
-      @Override
-      public void onInvoked(Invocation invocation) {
-        Observers.this.onInvoked(invocation);
-      }
-
-      @Override
-      public void onCompleted(Invocation invocation, Completion completion) {
-        Observers.this.onCompleted(invocation, completion);
-      }
-    };
   }
 
   /** Everything due at this instant has happened. */
@@ -241,7 +227,8 @@ public final class Observers implements StepObserver {
     }
   }
 
-  private void onInvoked(Invocation invocation) {
+  @Override
+  public void onInvoked(Invocation invocation) {
     if (invocation.operation().isWrite()) {
       cluster.writeAsked(invocation.node());
     }
@@ -256,7 +243,8 @@ public final class Observers implements StepObserver {
     }
   }
 
-  private void onCompleted(Invocation invocation, Completion completion) {
+  @Override
+  public void onCompleted(Invocation invocation, Completion completion) {
     recovery.onCompleted(invocation, completion);
     recovery.storm().onCompleted(invocation, completion);
     for (int i = 0; i < completionMeters.size(); i++) {

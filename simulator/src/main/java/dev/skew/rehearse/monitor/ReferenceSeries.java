@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.SelectorCoverage;
@@ -14,14 +15,9 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScrapeJob;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -128,24 +124,17 @@ public final class ReferenceSeries {
 
   private static Scenario readScenario() {
     try {
-      return ScenarioReader.read("reference-cluster.yaml", text("reference-cluster.yaml"));
+      return ScenarioReader.read(
+          "reference-cluster.yaml",
+          BundledText.read(ReferenceSeries.class, "reference-cluster.yaml"));
     } catch (ScenarioException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private static String text(String resource) {
-    try (InputStream in =
-        Objects.requireNonNull(ReferenceSeries.class.getResourceAsStream(resource))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   private static Map<String, List<Labels>> read(String resource) {
     Map<String, List<Labels>> series = new TreeMap<>();
-    text(resource)
+    BundledText.read(ReferenceSeries.class, resource)
         .lines()
         .filter(line -> !line.startsWith("#"))
         .map(line -> line.split(" ", -1))

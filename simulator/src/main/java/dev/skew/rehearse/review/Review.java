@@ -1,5 +1,6 @@
 package dev.skew.rehearse.review;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
@@ -20,7 +21,6 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -51,7 +51,7 @@ public record Review(
   }
 
   /** Who made a line of the timeline. */
-  public enum Source {
+  public enum Source implements Keyword {
     /** The scenario, of which nobody on call knew. */
     TRUTH,
     /** The monitoring system. */
@@ -74,10 +74,6 @@ public record Review(
         case CLUSTER -> "violation";
         case ALERT, PAGE -> label();
       };
-    }
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
     }
   }
 

@@ -269,7 +269,7 @@ public final class Run implements AutoCloseable {
     for (Judged each : judged) {
       cluster.history(each.target()).observe(each.checks());
     }
-    WorkloadTarget.all().forEach(each -> cluster.history(each.name()).observe(observers.history()));
+    WorkloadTarget.all().forEach(each -> cluster.history(each.name()).observe(observers));
     timeline.listenTo(cluster.trace());
     cluster.deployments().forEach(each -> each.narrate(timeline));
     observers.listenTo(cluster.trace());

@@ -1,13 +1,10 @@
 package dev.skew.rehearse.runbook;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,16 +59,11 @@ public final class RunbookPack {
 
   private static Runbook read(String name, UnaryOperator<String> adapt) {
     String file = "runbooks/" + name + ".yml";
-    try (InputStream in = RunbookPack.class.getResourceAsStream("/" + file)) {
-      if (in == null) {
-        throw new IllegalStateException("the program was built without its " + file);
-      }
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    try {
+      String text = BundledText.read(RunbookPack.class, "/" + file);
       return Runbook.read(file, adapt.apply(text), line -> Optional.empty());
     } catch (BadFileException e) {
       throw new IllegalStateException("a shipped runbook is wrong: " + e.getMessage(), e);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

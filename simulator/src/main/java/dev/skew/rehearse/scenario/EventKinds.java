@@ -1,15 +1,11 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.Nodes;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -69,15 +65,11 @@ final class EventKinds {
 
   private static Map<String, List<String>> read() {
     Map<String, List<String>> fields = new LinkedHashMap<>();
-    try (InputStream in =
-        Objects.requireNonNull(EventKinds.class.getResourceAsStream(FILE), FILE)) {
-      for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-        List<String> words = List.of(line.split(" "));
-        fields.put(words.get(0), words.subList(1, words.size()));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (String line : BundledText.read(EventKinds.class, FILE).lines().toList()) {
+      List<String> words = List.of(line.split(" "));
+      fields.put(words.get(0), words.subList(1, words.size()));
     }
+
     SystemSchema.all().forEach(system -> fields.putAll(new TreeMap<>(system.events())));
     return Collections.unmodifiableMap(fields);
   }

@@ -2,7 +2,6 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.topology.Region;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +30,9 @@ public record LinkSettings(
   }
 
   /** How senders of a stream answer losses ({@code net.ipv4.tcp_congestion_control}). */
-  public enum CongestionControl implements Labelled {
+  public enum CongestionControl implements Labelled.ByName {
     CUBIC,
-    BBR;
-
-    @Override
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    BBR
   }
 
   /** Whether all links are alike, so that nobody need look at a million pairs of nodes. */

@@ -1,15 +1,13 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.telemetry.ScrapeSettings;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,11 +72,10 @@ public record MonitoringProfile(
     if (!BUILT_IN.contains(name)) {
       return Optional.empty();
     }
-    try (InputStream in =
-        MonitoringProfile.class.getResourceAsStream("/profiles/" + name + ".yml")) {
-      byte[] bytes = Objects.requireNonNull(in, name).readAllBytes();
-      return Optional.of(read(name, new String(bytes, StandardCharsets.UTF_8)));
-    } catch (IOException | BadFileException e) {
+    try {
+      return Optional.of(
+          read(name, BundledText.read(MonitoringProfile.class, "/profiles/" + name + ".yml")));
+    } catch (BadFileException e) {
       throw new IllegalStateException("invalid built-in profile " + name, e);
     }
   }

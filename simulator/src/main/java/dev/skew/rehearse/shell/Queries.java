@@ -220,7 +220,6 @@ public final class Queries {
     return answer.isVertical() ? String.join("\n", vertical(answer)) + "\n" : table(answer);
   }
 
-  /** As MySQL's client answers {@code \G}. */
   /** The lines of an answer in the vertical format of MySQL. */
   public static List<String> vertical(SqlAnswer answer) {
     int width = answer.columns().stream().mapToInt(each -> each.name().length()).max().orElse(0);

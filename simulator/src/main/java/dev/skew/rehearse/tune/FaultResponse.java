@@ -1,12 +1,12 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.tune.Score.Found;
 import dev.skew.rehearse.tune.Tuning.OfRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,16 +19,12 @@ import java.util.stream.Collectors;
 public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
 
   /** The strongest response in any run. */
-  public enum Level {
+  public enum Level implements Keyword {
     PAGES,
     WARNS,
     UNDELIVERED,
     MISSED,
-    NOT_TESTED;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NOT_TESTED
   }
 
   /** How one alert responded. */

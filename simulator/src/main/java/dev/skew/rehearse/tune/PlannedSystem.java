@@ -1,16 +1,12 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
 /**
  * A topology that an automatic plan can simulate, with its faults.
@@ -66,12 +62,7 @@ public record PlannedSystem(
   }
 
   String topology() {
-    try (InputStream in =
-        Objects.requireNonNull(PlannedSystem.class.getResourceAsStream(resource))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BundledText.read(PlannedSystem.class, resource);
   }
 
   @Override

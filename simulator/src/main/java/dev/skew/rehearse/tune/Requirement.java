@@ -1,10 +1,10 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.tune.Score.Found;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -89,14 +89,10 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   /** The result of a check. Only {@link #MET} passes a gate. */
-  public enum Status {
+  public enum Status implements Keyword {
     MET,
     NOT_MET,
-    NOT_TESTED;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NOT_TESTED
   }
 
   /**

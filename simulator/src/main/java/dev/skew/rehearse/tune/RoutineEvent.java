@@ -1,11 +1,11 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.scenario.Scenario;
-import java.util.Locale;
 import java.util.Map;
 
 /** Events of normal operation, on which no alert should fire. */
-enum RoutineEvent {
+enum RoutineEvent implements Keyword {
   ROLLING_RESTART(1),
   DEPLOY(5),
   LEADER_TRANSFER(2),
@@ -17,10 +17,6 @@ enum RoutineEvent {
 
   RoutineEvent(double defaultPerWeek) {
     this.defaultPerWeek = defaultPerWeek;
-  }
-
-  String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** The weekly rate: the override, or else the scenario's, or else the default. */

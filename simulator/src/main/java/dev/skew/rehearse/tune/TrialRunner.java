@@ -131,7 +131,7 @@ record TrialRunner(SimulationRunner runner, List<RuleEvaluator> books) {
 
     List<Presence> presences() {
       return truth.faults().stream()
-          .filter(each -> trial.fault().orElseThrow().kind() == each.what())
+          .filter(each -> trial.fault().orElseThrow().kind().equals(each.what()))
           .map(this::presence)
           .toList();
     }

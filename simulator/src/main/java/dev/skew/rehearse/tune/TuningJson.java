@@ -12,7 +12,6 @@ import dev.skew.rehearse.tune.Tuning.Addition;
 import dev.skew.rehearse.tune.Tuning.Advice;
 import dev.skew.rehearse.tune.Tuning.Mistake;
 import dev.skew.rehearse.tune.Tuning.OfRule;
-import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -227,11 +226,6 @@ public final class TuningJson {
   }
 
   private void number(String field, double value) throws IOException {
-    json.writeFieldName(field);
-    if (Double.isFinite(value)) {
-      json.writeNumber(Quantities.number(Math.rint(value * 1e6) / 1e6));
-    } else {
-      json.writeNull();
-    }
+    JsonText.number(json, field, value);
   }
 }

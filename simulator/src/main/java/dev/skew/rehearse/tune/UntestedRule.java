@@ -1,10 +1,10 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.tune.Tuning.OfRule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -20,16 +20,12 @@ public record UntestedRule(
   }
 
   /** Why a rule was not tested. */
-  public enum Cause {
+  public enum Cause implements Keyword {
     NO_SERIES,
     /** It was evaluated, but one of its selectors matches nothing. */
     PARTIAL,
     TOO_LONG,
-    SKIPPED;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    SKIPPED
   }
 
   /** The untested rules of a file, in file order, followed by those that its reader skipped. */

@@ -5,7 +5,6 @@ import dev.skew.kernel.Divergence.Moment;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -28,8 +27,8 @@ public final class ComparisonJson {
     json.writeObjectFieldStart("measures");
     for (MeasureDifference each : comparison.measures()) {
       json.writeObjectFieldStart(each.name());
-      number(json, "base", each.base());
-      number(json, "forked", each.forked());
+      JsonText.number(json, "base", each.base());
+      JsonText.number(json, "forked", each.forked());
       json.writeStringField("unit", unit(each.name()));
       json.writeStringField("change", each.change().name().toLowerCase(Locale.ROOT));
       json.writeBooleanField("notable", each.isNotable());
@@ -119,17 +118,6 @@ public final class ComparisonJson {
 
   private static void instant(JsonGenerator json, String field, OptionalLong nanos)
       throws IOException {
-    number(json, field, nanos.isPresent() ? nanos.getAsLong() / 1e9 : null);
-  }
-
-  /** To six decimals, as reports have their measures. */
-  private static void number(JsonGenerator json, String field, @Nullable Number value)
-      throws IOException {
-    json.writeFieldName(field);
-    if (value == null || !Double.isFinite(value.doubleValue())) {
-      json.writeNull();
-    } else {
-      json.writeNumber(Quantities.number(Math.rint(value.doubleValue() * 1e6) / 1e6));
-    }
+    JsonText.number(json, field, nanos.isPresent() ? nanos.getAsLong() / 1e9 : null);
   }
 }

@@ -2,10 +2,7 @@ package dev.skew.serve.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Objects;
+import dev.skew.kernel.text.BundledText;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -31,13 +28,9 @@ final class OpenApi {
   }
 
   private static OpenApi read() {
-    try (InputStream in =
-        Objects.requireNonNull(OpenApi.class.getClassLoader().getResourceAsStream(FILE), FILE)) {
-      Object tree = new Load(LoadSettings.builder().build()).loadFromInputStream(in);
-      return new OpenApi(new ObjectMapper().valueToTree(tree));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = BundledText.read(OpenApi.class, "/" + FILE);
+    Object tree = new Load(LoadSettings.builder().build()).loadFromString(text);
+    return new OpenApi(new ObjectMapper().valueToTree(tree));
   }
 
   JsonNode document() {

@@ -1,14 +1,10 @@
 package dev.skew.serve.journal;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.skew.kernel.text.BundledText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** The tables of a journal, with the version that says which program can use them. */
@@ -65,7 +61,8 @@ public final class JournalSchema {
   }
 
   private static void execute(String script, Statement sql) throws SQLException {
-    for (String statement : STATEMENT_END.splitAsStream(read(script)).toList()) {
+    for (String statement :
+        STATEMENT_END.splitAsStream(BundledText.read(JournalSchema.class, script)).toList()) {
       sql.execute(statement);
     }
   }
@@ -74,15 +71,6 @@ public final class JournalSchema {
     try (ResultSet rows = sql.executeQuery("SELECT max(version) FROM journal_version")) {
       rows.next();
       return rows.getInt(1);
-    }
-  }
-
-  private static String read(String script) {
-    try (InputStream in =
-        Objects.requireNonNull(JournalSchema.class.getResourceAsStream(script), script)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

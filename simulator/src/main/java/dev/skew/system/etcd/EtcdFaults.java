@@ -64,13 +64,8 @@ final class EtcdFaults {
   private static final Flag<NodeSelector> JOINING =
       Flag.nodes("nodes", null, "members to rejoin, such as etcd-3,etcd-4");
   private static final Flag<NodeSelector> WAL_OF =
-      new Flag<>(
-          "node",
-          "NODE",
-          EtcdFaults::named,
-          NodeSelector::toString,
-          null,
-          "member whose WAL to replay, such as etcd-3; it may be down");
+      Flag.node(
+          "node", "NODE", "member", "member whose WAL to replay, such as etcd-3; it may be down");
 
   static final List<FaultType<?>> ALL =
       List.of(
@@ -143,14 +138,6 @@ final class EtcdFaults {
               .answered());
 
   private EtcdFaults() {}
-
-  private static NodeSelector named(String text) {
-    NodeSelector selector = SelectorText.read(text);
-    if (selector.amount() instanceof Named chosen && chosen.names().size() == 1) {
-      return selector;
-    }
-    throw new IllegalArgumentException("must be the name of one member, got " + text);
-  }
 
   private static NodeSelector one(String text) {
     NodeSelector selector = SelectorText.read(text);

@@ -8,13 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** The keys of a consensus group, each kept by every member. */
-public final class EtcdStoreView implements StoreView {
-
-  private final ConsensusGroup view;
-
-  public EtcdStoreView(ConsensusGroup view) {
-    this.view = view;
-  }
+public record EtcdStoreView(ConsensusGroup view) implements StoreView {
 
   @Override
   public Collection<String> keys() {

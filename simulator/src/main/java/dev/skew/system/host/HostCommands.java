@@ -20,13 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The fault grammar understands such lines; here they get their machine, and the answer that the
  * real tool gives.
  */
-public final class HostCommands {
-
-  private final Hosts hosts;
-
-  public HostCommands(Hosts hosts) {
-    this.hosts = hosts;
-  }
+public record HostCommands(Hosts hosts) {
 
   /** {@code date}, and {@code date -s}. */
   public Turn date(Call call) {

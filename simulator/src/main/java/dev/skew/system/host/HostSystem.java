@@ -17,6 +17,7 @@ import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.PlannedSystem.Subject;
 import dev.skew.rehearse.tune.TuningSupport;
@@ -24,11 +25,13 @@ import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Words;
+import dev.skew.world.plugin.Plugins;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Machines, links and clocks. It has no servers of its own, so it implements only some facets. */
@@ -117,8 +120,9 @@ public final class HostSystem
             "manage a node's NTP daemon and server process",
             """
         ssh NODE sudo systemctl status|start|stop|restart ntp|chronyd
-        ssh NODE sudo systemctl status|restart etcd|store|mysqld
-        """,
+        ssh NODE sudo systemctl status|restart %s
+        """
+                .formatted(units()),
             "",
             shell -> new Systemctl(shell.hosts(), new HostCommands(shell.hosts()))),
         new ToolSpec(
@@ -162,5 +166,11 @@ public final class HostSystem
                 "one host is down for 45s every 2m",
                 "chaos node crash --nodes api-gw-0 --duration 45s",
                 "2m")));
+  }
+
+  private static String units() {
+    return Plugins.of(SimulatedSystem.class).stream()
+        .map(ToolProvider::unit)
+        .collect(Collectors.joining("|"));
   }
 }

@@ -22,19 +22,13 @@ import java.util.stream.DoubleStream;
 /**
  * {@code ping}, as iputils prints it: one echo request a second, which a machine's kernel answers.
  */
-public final class Ping {
+public record Ping(Hosts hosts) {
 
   private static final int REQUESTS = 3;
   private static final int MOST = 60;
 
   /** From the bastion, whose own network is sound. */
   private static final long NEAR_NANOS = 400_000;
-
-  private final Hosts hosts;
-
-  public Ping(Hosts hosts) {
-    this.hosts = hosts;
-  }
 
   public Turn run(Call call) {
     try {

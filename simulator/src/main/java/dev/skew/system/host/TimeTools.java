@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** {@code ntpq} and {@code chronyc}: how a machine's own time daemon sees the world. */
-public final class TimeTools {
+public record TimeTools(Hosts hosts) {
 
   private static final String NTPQ_HEAD =
       "     remote           refid      st t when poll reach   delay   offset  jitter\n"
@@ -25,12 +25,6 @@ public final class TimeTools {
       "MS Name/IP address         Stratum Poll Reach LastRx Last sample               \n"
           + "=".repeat(79)
           + "\n";
-
-  private final Hosts hosts;
-
-  public TimeTools(Hosts hosts) {
-    this.hosts = hosts;
-  }
 
   /** {@code ntpq -p}. */
   public Turn ntpq(Call call) {

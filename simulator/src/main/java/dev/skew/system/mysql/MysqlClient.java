@@ -16,20 +16,12 @@ import org.jspecify.annotations.Nullable;
  * {@code mysql -e QUERY}: there is one place to ask. Of the replicas' own states a server has but
  * its own, so that {@code -h} or the machine where it is typed chooses one.
  */
-public final class MysqlClient implements Tool {
+public record MysqlClient(Hosts hosts, Queries queries) implements Tool {
 
   private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1"); // never iterated
 
   private static final int ETIMEDOUT = 110;
   private static final int ECONNREFUSED = 111;
-
-  private final Hosts hosts;
-  private final Queries queries;
-
-  public MysqlClient(Hosts hosts, Queries queries) {
-    this.hosts = hosts;
-    this.queries = queries;
-  }
 
   @Override
   public Turn run(Call call) {

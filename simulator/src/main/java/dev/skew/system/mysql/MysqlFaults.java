@@ -19,7 +19,6 @@ import dev.skew.world.fault.ReplicationFault.Start;
 import dev.skew.world.fault.ReplicationFault.Stop;
 import dev.skew.world.fault.ReplicationFault.Threads;
 import dev.skew.world.fault.ReplicationFault.Throttle;
-import dev.skew.world.fault.SelectorText;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultClass;
@@ -43,7 +42,8 @@ final class MysqlFaults {
   private static final Flag<NodeSelector> SERVERS =
       Flag.nodes(
           "nodes", null, "target replicas, such as 2 or all, or named servers, such as mysql-1");
-  private static final Flag<NodeSelector> SERVER = one("node", "target server, such as mysql-1");
+  private static final Flag<NodeSelector> SERVER =
+      Flag.node("node", "NAME", "server", "target server, such as mysql-1");
 
   private static final Flag<Duration> LATENCY =
       Flag.duration("latency", null, "minimum age of a transaction before it is applied");
@@ -189,18 +189,6 @@ final class MysqlFaults {
               .apply(act -> order(act, new ReplicaOrder.Leave())));
 
   private MysqlFaults() {}
-
-  private static Flag<NodeSelector> one(String name, String help) {
-    return new Flag<>(name, "NAME", MysqlFaults::named, NodeSelector::toString, null, help);
-  }
-
-  private static NodeSelector named(String text) {
-    NodeSelector selector = SelectorText.read(text);
-    if (selector.amount() instanceof Named chosen && chosen.names().size() == 1) {
-      return selector;
-    }
-    throw new IllegalArgumentException("must be the name of one server, got " + text);
-  }
 
   private static Flag<String> required(String name, String help) {
     Flag<String> optional = Flag.name(name, help);

@@ -16,19 +16,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Measures of asynchronous replicas: how far behind, by whose word, and how they differ. */
-public final class ReplicaMeters {
+public record ReplicaMeters(
+    ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
 
   private static final double NANOS = 1e-9;
-
-  private final ReplicationObservation replication;
-  private final Verdicts verdicts;
-  private final int exactSamples;
-
-  public ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
-    this.exactSamples = exactSamples;
-    this.replication = replication;
-    this.verdicts = verdicts;
-  }
 
   public @Nullable Meter of(Measure measure) {
     return switch (measure) {

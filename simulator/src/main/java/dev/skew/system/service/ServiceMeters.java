@@ -27,20 +27,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Measures of services: what their users get, and what it costs. */
-public final class ServiceMeters {
+public record ServiceMeters(
+    ServiceObservation services, int exactSamples, Supplier<LongPredicate> scope) {
 
   private static final String OK = Status.OK.label();
-
-  private final ServiceObservation services;
-  private final int exactSamples;
-  private final Supplier<LongPredicate> scope;
-
-  public ServiceMeters(
-      ServiceObservation services, int exactSamples, Supplier<LongPredicate> scope) {
-    this.scope = scope;
-    this.exactSamples = exactSamples;
-    this.services = services;
-  }
 
   /** The meter of a measure that is about services and needs no watch. */
   @Nullable Meter of(Measure measure) {

@@ -14,20 +14,9 @@ import java.util.Optional;
  * drivers register for STATUS_CHANGE events, native protocol v4 section 4.2.6): it asks nobody who
  * is in quarantine as far as that one knows.
  */
-public final class StoreEndpoints implements Endpoints {
-
-  private final NodeId client;
-  private final Endpoints configured;
-  private final Cluster cluster;
-  private final StoreObservation store;
-
-  public StoreEndpoints(
-      NodeId client, Endpoints configured, Cluster cluster, StoreObservation store) {
-    this.store = store;
-    this.client = client;
-    this.configured = configured;
-    this.cluster = cluster;
-  }
+public record StoreEndpoints(
+    NodeId client, Endpoints configured, Cluster cluster, StoreObservation store)
+    implements Endpoints {
 
   @Override
   public List<NodeId> all() {

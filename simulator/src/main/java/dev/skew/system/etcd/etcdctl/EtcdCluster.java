@@ -20,18 +20,12 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** The etcd members as their own interfaces show them, each for itself. */
-public final class EtcdCluster {
+public record EtcdCluster(Hosts hosts) {
 
   /** A gRPC connection, a request and its answer, without the ways between members: the least. */
   private static final long CALL_NANOS = 1_500_000;
 
   private static final int CALL_SPREAD_NANOS = 3_000_000;
-
-  private final Hosts hosts;
-
-  public EtcdCluster(Hosts hosts) {
-    this.hosts = hosts;
-  }
 
   /** A member's server, if it runs. */
   public Optional<EtcdServer> server(NodeId node) {

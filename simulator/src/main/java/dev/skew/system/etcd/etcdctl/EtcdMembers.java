@@ -12,17 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** {@code etcdctl member}: who belongs to the group, and who no longer shall. */
-final class EtcdMembers {
+record EtcdMembers(EtcdClient client, EtcdCluster cluster) {
 
   static final List<String> VERBS = List.of("list", "add", "remove");
-
-  private final EtcdClient client;
-  private final EtcdCluster cluster;
-
-  EtcdMembers(EtcdClient client, EtcdCluster cluster) {
-    this.client = client;
-    this.cluster = cluster;
-  }
 
   /**
    * Does what a verb says.

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What all drivers of the recordings do: wait for a leader, poll status, let time go by. */
-final class Driver {
+record Driver(Bench bench) {
 
   static final long MILLISECOND = 1_000_000L;
   static final long SECOND = 1_000_000_000L;
@@ -17,12 +17,6 @@ final class Driver {
   private static final long STATUS_CALL_NANOS = 700_000L;
 
   private static final long GIVE_UP_NANOS = 60 * SECOND;
-
-  private final Bench bench;
-
-  Driver(Bench bench) {
-    this.bench = bench;
-  }
 
   double millisSince(long fromNanos) {
     return (bench.nowNanos() - fromNanos) / 1e6;

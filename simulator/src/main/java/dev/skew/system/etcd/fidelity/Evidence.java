@@ -8,13 +8,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /** Everything that was simulated, asked by kind of experiment. */
-final class Evidence {
-
-  private final Map<Experiment, Observations> observed;
-
-  Evidence(Map<Experiment, Observations> observed) {
-    this.observed = observed;
-  }
+record Evidence(Map<Experiment, Observations> observed) {
 
   /** A metric's values, pooled over the experiments of a kind that fulfil a condition. */
   <E extends Experiment> double[] values(Class<E> kind, Predicate<E> chosen, String metric) {

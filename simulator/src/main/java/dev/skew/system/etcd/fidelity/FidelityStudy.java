@@ -13,20 +13,12 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** Runs every experiment of a folder over many seeds and compares. */
-public final class FidelityStudy {
+public record FidelityStudy(ExperimentRunner runner, Options options) {
 
   /** So many more runs where a recording holds few, each of which yields one value a metric. */
   private static final int RUNS_PER_SEED_OF_RARE = 2;
 
   private static final int FEW_REPETITIONS = 3;
-
-  private final ExperimentRunner runner;
-  private final Options options;
-
-  public FidelityStudy(ExperimentRunner runner, Options options) {
-    this.runner = runner;
-    this.options = options;
-  }
 
   /**
    * How much to run.

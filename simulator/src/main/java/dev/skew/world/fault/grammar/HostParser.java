@@ -18,22 +18,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the commands that a runbook types on a node itself; each becomes the fault that it is. */
-final class HostParser {
+record HostParser(Words words, Given given, List<Mistake> mistakes) {
 
   static final Map<String, Function<Words, List<Fault>>> COMMANDS = new LinkedHashMap<>();
 
   static {
     Plugins.of(FaultProvider.class).forEach(each -> COMMANDS.putAll(each.hostCommands()));
-  }
-
-  private final Words words;
-  private final Given given;
-  private final List<Mistake> mistakes;
-
-  HostParser(Words words, Given given, List<Mistake> mistakes) {
-    this.words = words;
-    this.given = given;
-    this.mistakes = mistakes;
   }
 
   List<FaultCommand> parse(Word name) {

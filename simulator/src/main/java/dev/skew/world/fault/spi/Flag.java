@@ -96,6 +96,23 @@ public record Flag<T>(
     return new Flag<>(name, "NODES", SelectorText::read, NodeSelector::toString, fallback, help);
   }
 
+  /** A required flag that names exactly one node. */
+  public static Flag<NodeSelector> node(String name, String value, String noun, String help) {
+    return new Flag<>(
+        name,
+        value,
+        text -> {
+          NodeSelector selector = SelectorText.read(text);
+          if (selector.amount() instanceof NodeSelector.Named named && named.names().size() == 1) {
+            return selector;
+          }
+          throw new IllegalArgumentException("must be the name of one " + noun + ", got " + text);
+        },
+        NodeSelector::toString,
+        null,
+        help);
+  }
+
   public static Flag<String> name(String name, String help) {
     return new Flag<>(name, "NAME", Flag::name, text -> text, "", help);
   }
