@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.observe.telemetry.ScrapeAnswer.Kind;
-import dev.skew.rehearse.simulation.Scrape;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -23,11 +23,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A world in which nothing happens but what a test wants to see reported. */
-final class FakeWorld implements SimulationRunner {
+public final class FakeWorld implements SimulationRunner {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  static final String SCENARIO =
+  public static final String SCENARIO =
       """
       name: quiet
       duration: 3s
@@ -42,7 +42,7 @@ final class FakeWorld implements SimulationRunner {
   private long hashShift;
 
   /** Promises are broken in the histories of these seeds. */
-  FakeWorld breaksAt(long... seeds) {
+  public FakeWorld breaksAt(long... seeds) {
     for (long seed : seeds) {
       brokenSeeds.add(seed);
     }
@@ -50,7 +50,7 @@ final class FakeWorld implements SimulationRunner {
   }
 
   /** Something is to happen in some run; it does in those of these seeds. */
-  FakeWorld expectsLuckAndHasItAt(long... seeds) {
+  public FakeWorld expectsLuckAndHasItAt(long... seeds) {
     expectsLuck = true;
     for (long seed : seeds) {
       luckySeeds.add(seed);
@@ -59,12 +59,12 @@ final class FakeWorld implements SimulationRunner {
   }
 
   /** From this virtual second on, history is another one. */
-  FakeWorld changedFromSecond(long second) {
+  public FakeWorld changedFromSecond(long second) {
     hashShift = second;
     return this;
   }
 
-  static Path scenarioIn(Path folder) throws IOException {
+  public static Path scenarioIn(Path folder) throws IOException {
     return Files.writeString(folder.resolve("quiet.yaml"), SCENARIO);
   }
 
@@ -134,7 +134,7 @@ final class FakeWorld implements SimulationRunner {
   }
 
   /** The only event of this world. */
-  record Happened(long seed) implements TraceEvent {
+  public record Happened(long seed) implements TraceEvent {
 
     @Override
     public String kind() {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /** Types command lines into the program and keeps what it answers. */
-final class Terminal {
+public final class Terminal {
 
   private static final Pattern STACK_FRAME =
       Pattern.compile("^\\s+at [\\w.$]+\\(", Pattern.MULTILINE);
@@ -21,23 +21,23 @@ final class Terminal {
   private boolean isWatched;
   private InputStream typed = InputStream.nullInputStream();
 
-  Terminal(SimulationRunner runner) {
+  public Terminal(SimulationRunner runner) {
     this.runner = runner;
   }
 
   /** With a person in front of it, who sees colours and progress. */
-  Terminal watched() {
+  public Terminal watched() {
     isWatched = true;
     return this;
   }
 
   /** With a text on its standard input. */
-  Terminal piped(String text) {
+  public Terminal piped(String text) {
     typed = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     return this;
   }
 
-  Answer type(String... arguments) {
+  public Answer type(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clockNanos = new AtomicLong();
@@ -62,7 +62,7 @@ final class Terminal {
   }
 
   /** What came of a command line. */
-  record Answer(int exitCode, String out, String err) {
+  public record Answer(int exitCode, String out, String err) {
 
     boolean showsAStackTrace() {
       return STACK_FRAME.matcher(out + err).find();

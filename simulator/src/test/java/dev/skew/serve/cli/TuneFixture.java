@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs command lines whose file arguments are in one directory, copied from resources on use. */
-record TuneFixture(Path directory) {
+public record TuneFixture(Path directory) {
 
   /** Words that end in a YAML extension or a slash are paths. */
-  Answer run(String line) throws IOException {
+  public Answer run(String line) throws IOException {
     return run(new Terminal(new Simulation()), line);
   }
 
-  Answer run(Terminal terminal, String line) throws IOException {
+  public Answer run(Terminal terminal, String line) throws IOException {
     List<String> words = new ArrayList<>();
     for (String word : line.split(" ", -1)) {
       words.add(word.matches(".*(\\.ya?ml|/)") ? file(word).toString() : word);
@@ -27,21 +27,21 @@ record TuneFixture(Path directory) {
     return terminal.type(words.toArray(String[]::new));
   }
 
-  JsonNode json(String line) throws IOException {
+  public JsonNode json(String line) throws IOException {
     return new ObjectMapper().readTree(run(line + " --format json").out());
   }
 
-  String read(String name) throws IOException {
+  public String read(String name) throws IOException {
     return Files.readString(file(name));
   }
 
-  void write(String name, String text) throws IOException {
+  public void write(String name, String text) throws IOException {
     Files.createDirectories(directory.resolve(name).getParent());
     Files.writeString(directory.resolve(name), text);
   }
 
   /** Writes a rule file with one group; each rule is the inside of a YAML flow mapping. */
-  void rules(String name, String... rules) throws IOException {
+  public void rules(String name, String... rules) throws IOException {
     write(
         name,
         "groups:\n- name: g\n  interval: 15s\n  rules:\n  - {"

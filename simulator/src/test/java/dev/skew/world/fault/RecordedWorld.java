@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A world of five etcd nodes and a client that writes down what is done to it. */
-final class RecordedWorld implements FaultTargets {
+public final class RecordedWorld implements FaultTargets {
 
   private record Line(long atNanos, String text) {}
 
@@ -38,11 +38,11 @@ final class RecordedWorld implements FaultTargets {
   private Optional<NodeId> leader;
   private int impairments;
 
-  RecordedWorld() {
+  public RecordedWorld() {
     this(new Seed(1));
   }
 
-  RecordedWorld(Seed seed) {
+  public RecordedWorld(Seed seed) {
     for (int i = 0; i < 6; i++) {
       String role = i < 5 ? "etcd" : Member.CLIENT;
       NodeId id = new NodeId(i, i < 5 ? "etcd-" + i : "client-0");
@@ -53,52 +53,52 @@ final class RecordedWorld implements FaultTargets {
     nemesis = new Nemesis(queue, trace, seed, this);
   }
 
-  Nemesis nemesis() {
+  public Nemesis nemesis() {
     return nemesis;
   }
 
-  Member member(int index) {
+  public Member member(int index) {
     return members.get(index);
   }
 
   /** Puts servers that replicate beside the others. */
-  void replicated(List<Member> servers, ReplicaTargets targets) {
+  public void replicated(List<Member> servers, ReplicaTargets targets) {
     members.addAll(servers);
     replication = targets;
   }
 
   /** Lets operators act on the members. */
-  void operated(ConsensusTargets targets) {
+  public void operated(ConsensusTargets targets) {
     consensus = targets;
   }
 
   /** Puts stores beside the others. */
-  void deployable(List<Member> stores, DeployTargets targets) {
+  public void deployable(List<Member> stores, DeployTargets targets) {
     members.addAll(stores);
     deploys = targets;
   }
 
-  void loseLeader() {
+  public void loseLeader() {
     leader = Optional.empty();
   }
 
-  void schedule(TimelineEntry... timeline) {
+  public void schedule(TimelineEntry... timeline) {
     nemesis.schedule(Arrays.asList(timeline));
   }
 
-  void run() {
+  public void run() {
     while (queue.runNext()) {
       // until nothing is due
     }
   }
 
-  void runUntil(Duration end) {
+  public void runUntil(Duration end) {
     while (queue.nextDueNanos() <= end.toNanos()) {
       queue.runNext();
     }
   }
 
-  List<String> lines(String... verbs) {
+  public List<String> lines(String... verbs) {
     List<String> wanted = Arrays.asList(verbs);
     return lines.stream()
         .filter(line -> wanted.isEmpty() || wanted.contains(line.text().split(" ", -1)[0]))
@@ -107,7 +107,7 @@ final class RecordedWorld implements FaultTargets {
         .toList();
   }
 
-  List<Object> linesBefore(int second) {
+  public List<Object> linesBefore(int second) {
     return lines.stream()
         .filter(line -> line.atNanos() < second * SimTime.SECOND)
         .collect(Collectors.toList());

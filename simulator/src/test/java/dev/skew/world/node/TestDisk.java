@@ -6,19 +6,19 @@ import dev.skew.world.network.Latency;
 import java.time.Duration;
 
 /** Disks of which a test knows how long each step takes. */
-final class TestDisk {
+public final class TestDisk {
 
-  static final long APPEND_NANOS = 1_000;
-  static final long FSYNC_NANOS = 5_000_000;
-  static final long SYNC_NANOS = APPEND_NANOS + FSYNC_NANOS;
+  public static final long APPEND_NANOS = 1_000;
+  public static final long FSYNC_NANOS = 5_000_000;
+  public static final long SYNC_NANOS = APPEND_NANOS + FSYNC_NANOS;
 
   private TestDisk() {}
 
-  static <R> WalDisk<R> on(EventQueue queue, WalDisk.Image<R> image) {
+  public static <R> WalDisk<R> on(EventQueue queue, WalDisk.Image<R> image) {
     return on(queue, image, Long.MAX_VALUE, new DiskDevice());
   }
 
-  static <R> WalDisk<R> on(
+  public static <R> WalDisk<R> on(
       EventQueue queue, WalDisk.Image<R> image, long capacityBytes, DiskDevice device) {
     DiskProfile profile =
         new DiskProfile(
@@ -29,7 +29,7 @@ final class TestDisk {
     return new WalDisk<>(queue, profile, new Seed(1).random(), image);
   }
 
-  static void runUntil(EventQueue queue, long nanos) {
+  public static void runUntil(EventQueue queue, long nanos) {
     while (queue.nextDueNanos() <= nanos) {
       queue.runNext();
     }

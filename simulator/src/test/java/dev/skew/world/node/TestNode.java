@@ -17,46 +17,46 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A machine that costs nothing, under a server process whose doings it keeps. */
-final class TestNode implements NodeContext {
+public final class TestNode implements NodeContext {
 
-  static final NodeId SELF = new NodeId(0, "etcd-0");
-  static final NodeId PEER = new NodeId(1, "etcd-1");
-  static final NodeId CLIENT = new NodeId(9, "client-0");
+  public static final NodeId SELF = new NodeId(0, "etcd-0");
+  public static final NodeId PEER = new NodeId(1, "etcd-1");
+  public static final NodeId CLIENT = new NodeId(9, "client-0");
 
   /** What the process sent, and when. */
-  record Sent(long atNanos, NodeId to, Channel channel, WireMessage message) {}
+  public record Sent(long atNanos, NodeId to, Channel channel, WireMessage message) {}
 
-  final EventQueue queue = new EventQueue();
-  final List<Sent> sent = new ArrayList<>();
-  final List<TraceEvent> traced = new ArrayList<>();
-  final List<NodeId> disconnected = new ArrayList<>();
-  final List<String> panics = new ArrayList<>();
-  List<NodeId> peers = List.of();
-  int exits;
-  final List<Long> restarts = new ArrayList<>();
+  public final EventQueue queue = new EventQueue();
+  public final List<Sent> sent = new ArrayList<>();
+  public final List<TraceEvent> traced = new ArrayList<>();
+  public final List<NodeId> disconnected = new ArrayList<>();
+  public final List<String> panics = new ArrayList<>();
+  public List<NodeId> peers = List.of();
+  public int exits;
+  public final List<Long> restarts = new ArrayList<>();
 
   private final NodeClock clock = NodeClock.perfect(new WallTime(0), new Seed(1).random());
   private @Nullable NodeProcess process;
 
-  void runs(NodeProcess started) {
+  public void runs(NodeProcess started) {
     process = started;
     started.onStart();
   }
 
-  void runFor(long nanos) {
+  public void runFor(long nanos) {
     TestDisk.runUntil(queue, queue.nowNanos() + nanos);
   }
 
-  void receive(NodeId from, WireMessage message) {
+  public void receive(NodeId from, WireMessage message) {
     Objects.requireNonNull(process).onMessage(from, Channel.CLIENT_REQUEST, message);
   }
 
   /** Everything that a client was answered, in order. */
-  List<ClientResponse> answers() {
+  public List<ClientResponse> answers() {
     return sent(ClientResponse.class);
   }
 
-  <M extends WireMessage> List<M> sent(Class<M> type) {
+  public <M extends WireMessage> List<M> sent(Class<M> type) {
     return sent.stream().map(Sent::message).filter(type::isInstance).map(type::cast).toList();
   }
 

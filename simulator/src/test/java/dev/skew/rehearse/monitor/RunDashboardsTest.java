@@ -1,0 +1,92 @@
+package dev.skew.rehearse.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.dashboard.Row;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Lag and drift as the telemetry of whole runs shows them. */
+class RunDashboardsTest {
+  private static final String CLOCKS =
+      """
+      name: clocks
+      duration: 26m
+      topology:
+        nodes:
+          - { role: store, count: 4 }
+      clocks:
+        default:
+          ntp: { minPoll: 16s, maxPoll: 16s }
+      timeline:
+        - { at: 90s, fault: chaos time jump --by +5m --nodes store-0 }
+        - { at: 10m, fault: chaos time jump --by +100ms --nodes store-1 }
+        - { at: 90s, fault: chaos time drift --rate +200ppm --nodes store-2 }
+        - { at: 90s, fault: chaos time drift --rate +5000ppm --nodes store-3 }
+      """;
+
+  @Test
+  void storeLagRisesInThePartitionAndRecovers() throws IOException, ScenarioException {
+    Monitoring run = watch(Files.readString(Path.of("../scenarios/truth-crisis.yaml")));
+
+    assertThat(lags(run, 40)).allSatisfy(lag -> assertThat(lag).isBetween(0.0, 0.5));
+    assertThat(lags(run, 240)).allSatisfy(lag -> assertThat(lag).isBetween(100.0, 180.0));
+    assertThat(lags(run, 330))
+        .as("healed, with one node still quarantined")
+        .allSatisfy(lag -> assertThat(lag).isBetween(0.0, 0.5));
+  }
+
+  @Test
+  void onlyDriftingClocksShowDriftAndAlert() throws ScenarioException {
+    Monitoring run = watch(CLOCKS);
+    PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
+    String fired =
+        "last_over_time(ALERTS{alertname='ClockDriftTrending', alertstate='firing'}[1h])";
+
+    var alerts =
+        (PromqlResult.Vector)
+            engine.instant(engine.parse(fired), run.series(), run.millisAt(26 * SimTime.MINUTE));
+
+    assertThat(alerts.samples())
+        .extracting(sample -> sample.labels().get("instance"))
+        .containsExactlyInAnyOrder("store-2:9100", "store-3:9100");
+    assertThat(rows(run, "clock-skew", 1, 190))
+        .as("in units of 100 ppm")
+        .extracting(row -> Math.round(1e4 * row.figures().get(2).value()))
+        .containsExactly(0L, 0L, 2L, 50L);
+  }
+
+  private static List<Double> lags(Monitoring run, int seconds) {
+    return List.of(
+        rows(run, "truth-health", 1, seconds).get(0).figures().get(0).value(),
+        rows(run, "truth-audit", 2, seconds).get(0).figures().get(0).value());
+  }
+
+  private static List<Row> rows(Monitoring run, String dashboard, int panel, int seconds) {
+    long atMillis = run.millisAt(seconds * SimTime.SECOND);
+    return new Dashboards().view(dashboard, run.series(), atMillis).panels().get(panel).rows();
+  }
+
+  private static Monitoring watch(String text) throws ScenarioException {
+    RunRequest request =
+        new RunRequest(ScenarioReader.read("test", text), 42, List.of(), OptionalLong.empty());
+    Monitoring monitoring = new Monitoring(request, RulePack.ASYNC_HEALTH.groups());
+    new Simulation().run(request, monitoring);
+    return monitoring;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.skew.serve.cli.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.Terminal;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal.Answer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class BuiltInsTest {
+  private final Terminal terminal = new Terminal(new Simulation());
+
+  @TempDir private Path directory = Path.of("");
+
+  @ParameterizedTest
+  @EnumSource(BuiltIns.Kind.class)
+  void everyListedNameResolvesToItsFile(BuiltIns.Kind kind) throws Exception {
+    assertThat(BuiltIns.all(kind)).isNotEmpty();
+    for (BuiltIns.Entry entry : BuiltIns.all(kind)) {
+      assertThat(InputFiles.locate(Path.of(entry.name()), kind)).isEqualTo(entry.file());
+    }
+  }
+
+  @Test
+  void checkAcceptsEveryKindByTheLastPartOfItsName() {
+    Answer answer =
+        terminal.type(
+            "check", "github-2018", "truth-health", "runbooks/split-brain", "skip-vector-clocks");
+
+    assertThat(answer.out().lines()).filteredOn(line -> line.endsWith(": ok")).hasSize(4);
+  }
+
+  @Test
+  void ambiguousNameListsTheCandidates() {
+    assertThat(terminal.type("run", "votes-not-persisted").err())
+        .contains("use safe/votes-not-persisted or unsafe/votes-not-persisted");
+  }
+
+  @Test
+  void missingFileIsNotReplacedByABuiltIn() {
+    Answer answer =
+        terminal.type("run", "plain-cluster", "--alerts", "--rules", "truth-health.yml");
+
+    assertThat(answer.exitCode()).isEqualTo(2);
+    assertThat(answer.err()).contains("no such file; did you mean the built-in truth-health?");
+  }
+
+  @Test
+  void listShowsScenariosDrillsAndRules() {
+    assertThat(terminal.type("list").out())
+        .containsSubsequence(
+            "scenarios (",
+            "  truth-crisis ",
+            "drills (",
+            "  drills/split-brain ",
+            "rules (",
+            "  truth-health ")
+        .doesNotContain("tests/");
+    assertThat(terminal.type("list", "rulez").err()).contains("did you mean rules?");
+  }
+
+  @Test
+  void showPrintsTheFileOfTheRequestedKind() throws IOException {
+    assertThat(terminal.type("show", "split-brain", "--kind", "script").out())
+        .isEqualTo(Files.readString(Path.of("../scenarios/drills/split-brain.drill")));
+    assertThat(terminal.type("show", "../pom.xml").exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void starterPassesUntilItsRuleIsBroken() throws IOException {
+    terminal.type("init", directory.toString());
+    String scenario = directory.resolve("scenario.yaml").toString();
+    Path rules = directory.resolve("rules.yml");
+
+    assertThat(terminal.type("check", scenario, rules.toString()).exitCode()).isZero();
+    assertThat(terminal.type("run", scenario, "--rules", rules.toString()).exitCode()).isZero();
+    Files.writeString(rules, Files.readString(rules).replace("for: 30s", "for: 5m"));
+    assertThat(terminal.type("run", scenario, "--rules", rules.toString()).exitCode()).isEqualTo(1);
+  }
+
+  @Test
+  void initWritesNothingIfAFileExists() throws IOException {
+    Path rules = Files.writeString(directory.resolve("rules.yml"), "mine");
+
+    assertThat(terminal.type("init", directory.toString()).err())
+        .contains("rules.yml: already exists");
+    assertThat(rules).hasContent("mine");
+    assertThat(directory.resolve("scenario.yaml")).doesNotExist();
+  }
+}

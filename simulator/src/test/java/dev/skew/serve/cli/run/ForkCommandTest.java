@@ -1,0 +1,65 @@
+package dev.skew.serve.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.Terminal;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ForkCommandTest {
+
+  private Path scenario = Path.of("");
+
+  @BeforeEach
+  void writeAScenario(@TempDir Path folder) throws IOException {
+    scenario = FakeWorld.scenarioIn(folder);
+  }
+
+  @Test
+  void putsTheTwoFuturesSideBySide() {
+    Answer answer = fork("--with", "2500ms chaos node crash --nodes etcd-1");
+
+    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(answer.out())
+        .contains("0:02.500  with     chaos node crash --nodes etcd-1")
+        .contains("             -     0:02.500  etcd-1 is down")
+        .contains("baseline   passed\nbranch     passed");
+  }
+
+  @Test
+  void tellsProgramsTheSame() throws IOException {
+    Answer answer = fork("--with", "chaos node crash --nodes etcd-1", "--format", "json");
+    JsonNode json = new ObjectMapper().readTree(answer.out());
+
+    assertThat(json.at("/fork/with/0/at").asDouble()).isEqualTo(2);
+    assertThat(json.at("/common/at").asDouble()).isEqualTo(2);
+    assertThat(json.at("/divergence/forked/kind").asText()).isEqualTo("fault-injected");
+    assertThat(json.at("/base/traceHash")).isNotEqualTo(json.at("/forked/traceHash"));
+  }
+
+  @Test
+  void saysWhatIsWrongAndRunsNothing() {
+    Answer answer = fork("--with", "chaos node crush");
+
+    assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(answer.err()).contains("did you mean crash?");
+    assertThat(answer.out()).isEmpty();
+  }
+
+  private Answer fork(String... options) {
+    String[] command = {"fork", "--scenario", scenario.toString(), "--at", "2s"};
+    String[] whole = Arrays.copyOf(command, command.length + options.length);
+    System.arraycopy(options, 0, whole, command.length, options.length);
+    return new Terminal(new Simulation()).type(whole);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.skew.serve.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.Terminal;
+import dev.skew.rehearse.simulation.Simulation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Does with {@code docs/search.md} what its reader does: pastes its find into a shell. */
+class SearchGuideTest {
+
+  private static final String PASTED = "cat > slow-disk.yaml <<'END'\n";
+  private static final String RUN = "skew run slow-disk.yaml ";
+
+  @TempDir private Path folder = Path.of("");
+
+  @Test
+  void theFindOfTheGuideFailsUntilARuleSeesIt() throws IOException {
+    String guide = Files.readString(Path.of("../docs/search.md"));
+    int begin = guide.indexOf(PASTED) + PASTED.length();
+    Path scenario = folder.resolve("slow-disk.yaml");
+    Files.writeString(scenario, guide.substring(begin, guide.indexOf("END\n", begin)));
+    List<String> commands = guide.lines().filter(line -> line.startsWith(RUN)).toList();
+
+    assertThat(commands).extracting(line -> run(scenario, line)).containsExactly(1, 0);
+  }
+
+  private static int run(Path scenario, String command) {
+    String[] words =
+        command.replace("skew ", "").replace("slow-disk.yaml", scenario.toString()).split(" ");
+
+    return new Terminal(new Simulation()).type(words).exitCode();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.skew.serve.cli.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.skew.serve.cli.Terminal;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CheckRulesTest {
+
+  private static final String CASES = "src/test/resources/alert-cases/";
+
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  void gaugeNamedTotalHasNoFinding() {
+    Answer answer = check(CASES + "gauge-total.rules.yml");
+
+    assertThat(answer.exitCode()).isZero();
+    assertThat(answer.out()).contains("0 of 1 alert can be exercised");
+  }
+
+  @Test
+  void rulesThatCanNeverFireAreFound() {
+    assertThat(check(CASES + "never.rules.yml").out())
+        .containsSubsequence("(value-in-label)", "(no-partner)", "between -0.5 and 0.5");
+  }
+
+  @Test
+  void filesOfADirectoryFormOneSet() throws IOException {
+    rules("a.yml", "{ alert: Down, expr: down }");
+    rules("b.yml", "{ record: down, expr: up == 0 }");
+    Files.writeString(directory.resolve("kustomization.yaml"), "resources: [a.yml]");
+
+    Answer answer = check(directory.toString());
+
+    assertThat(answer.exitCode()).as(answer.toString()).isZero();
+    assertThat(answer.out()).contains("1 of 1 alert can be exercised");
+    assertThat(answer.err()).contains("kustomization.yaml");
+  }
+
+  @Test
+  void emptyDirectoryAndInvalidProfileAreErrors() throws IOException {
+    assertThat(check(directory.toString()).exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    Files.writeString(directory.resolve("profile.yml"), "jobs: { ectd: x }");
+    assertThat(check(directory.toString()).err()).contains("profile.yml:1:", "did you mean etcd");
+  }
+
+  @Test
+  void builtInProfileIsProposed() {
+    assertThat(check(CASES + "other-job.rules.yml").out())
+        .contains("With --profile kube-prometheus, 1 of 1");
+    assertThat(check(CASES + "other-job.rules.yml", "--format=json").out())
+        .contains("\"cause\":\"label-mismatch\"", "\"builtIn\":\"kube-prometheus\"");
+  }
+
+  @Test
+  void generatedProfileMatchesWhatItPromisesAndInventsNothing() throws IOException {
+    String rules =
+        rules(
+            "a.yml",
+            """
+        { alert: A, expr: 'up{job="kv"} == 0' },
+          { alert: B, expr: 'etcd_server_has_leader{job="kv", env=~"prod|staging"} == 0' },
+          { alert: C, expr: 'up{job="kube-scheduler"} == 0' },
+          { alert: D, expr: 'http_server_active_requests{method="GET"} > 9' }""");
+    String out = check(rules).out();
+    Path profile =
+        Files.writeString(directory.resolve("profile.yml"), out.substring(out.indexOf("jobs:")));
+
+    assertThat(out).contains("0 of 4 alerts", "With this profile, 2 of 4");
+    assertThat(check(rules, "--profile", profile.toString()).out())
+        .contains("2 of 4 alerts")
+        .doesNotContain("With ");
+    assertThat(check(directory.toString()).out()).contains("2 of 4 alerts");
+  }
+
+  @Test
+  void alertsThatReachNoOneAreListed() throws IOException {
+    String rules =
+        rules(
+            "a.yml",
+            """
+        { alert: Lost, expr: up == 0, labels: { severity: critical } },
+          { alert: Sent, expr: up == 0, labels: { severity: urgent } },
+          { alert: Open, expr: x == 0, labels: { severity: '{{ $labels.s }}' } }""");
+
+    assertThat(check(rules, CASES + "dropped.alertmanager.yml").out())
+        .contains(
+            "2 of 3 alerts would reach no one",
+            "Lost (critical): receiver \"null\" has no integration\n",
+            "unless its severity label");
+    assertThat(
+            check(
+                    CASES + "hold.rules.yml",
+                    "--routing",
+                    CASES + "muted.alertmanager.yml",
+                    "--format=json")
+                .out())
+        .contains("\"undelivered\":[{\"alert\":\"MemberGone\"", "is muted");
+  }
+
+  @Test
+  void publicRulesHaveOnlyTheirTwoRealDefects() {
+    Path reference =
+        Path.of(
+            System.getenv()
+                .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"));
+    assumeTrue(Files.isDirectory(reference), "no public monitoring files in " + reference);
+
+    assertThat(
+            check(reference.toString())
+                .out()
+                .lines()
+                .filter(line -> line.matches(".*:\\d+:\\d+: .* \\([a-z-]+\\)")))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("thanos/alerts.yaml:209:", "no-partner"),
+            second -> assertThat(second).contains("thanos/alerts.yaml:550:", "no-buckets"));
+  }
+
+  private String rules(String name, String rules) throws IOException {
+    return Files.writeString(
+            directory.resolve(name), "groups: [{ name: g, rules: [" + rules + "] }]")
+        .toString();
+  }
+
+  private static Answer check(String... arguments) {
+    return new Terminal(new Simulation())
+        .type(Stream.concat(Stream.of("check"), Stream.of(arguments)).toArray(String[]::new));
+  }
+}
