@@ -111,9 +111,7 @@ final class StoreFaults {
 
   private static Optional<Reason> requireStore(FaultScope scope) {
     return scope.withRole(StoreSystem.ROLE).isEmpty()
-        ? Optional.of(
-            Reason.verbatim(
-                "no quorum store: the topology has no nodes of role " + StoreSystem.ROLE))
+        ? Optional.of(StoreReason.NO_STORE.with())
         : Optional.empty();
   }
 

@@ -4,6 +4,7 @@ import dev.skew.kernel.ReasonCode;
 
 /** Results and errors of commands for the quorum store. */
 enum StoreReason implements ReasonCode {
+  NO_STORE("no quorum store: the topology has no nodes of role store"),
   ALREADY_DEPLOYED("the selected nodes already run {0}"),
   NO_ROLLBACK("no previous version to roll back to"),
   NO_NEXT_RELEASE("no release is newer than {0}; available releases: {1}"),
