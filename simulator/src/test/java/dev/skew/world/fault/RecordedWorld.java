@@ -5,7 +5,6 @@ import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
-import dev.skew.system.store.DeployTargets;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.Nemesis;
 import dev.skew.world.topology.NodeId;
@@ -14,12 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** A world of five etcd nodes and a client that writes down what is done to it. */
 public final class RecordedWorld implements FaultTargets {
@@ -31,10 +28,8 @@ public final class RecordedWorld implements FaultTargets {
   private final List<Member> members = new ArrayList<>();
   private final List<Line> lines = new ArrayList<>();
   private final Set<NodeId> down = new TreeSet<>();
+  private final List<Object> parts = new ArrayList<>();
   private final Nemesis nemesis;
-  private ReplicaTargets replication = ReplicaTargets.NONE;
-  private ConsensusTargets consensus = ConsensusTargets.NONE;
-  private @Nullable DeployTargets deploys;
   private Optional<NodeId> leader;
   private int impairments;
 
@@ -61,21 +56,18 @@ public final class RecordedWorld implements FaultTargets {
     return members.get(index);
   }
 
-  /** Puts servers that replicate beside the others. */
-  public void replicated(List<Member> servers, ReplicaTargets targets) {
-    members.addAll(servers);
-    replication = targets;
+  public EventQueue queue() {
+    return queue;
   }
 
-  /** Lets operators act on the members. */
-  public void operated(ConsensusTargets targets) {
-    consensus = targets;
+  /** Adds members after the first six. */
+  public void join(List<Member> others) {
+    members.addAll(others);
   }
 
-  /** Puts stores beside the others. */
-  public void deployable(List<Member> stores, DeployTargets targets) {
-    members.addAll(stores);
-    deploys = targets;
+  /** Adds something that {@link #find} returns, such as a deployment. */
+  public void provide(Object part) {
+    parts.add(part);
   }
 
   public void loseLeader() {
@@ -134,18 +126,13 @@ public final class RecordedWorld implements FaultTargets {
   }
 
   @Override
-  public ReplicaTargets replication() {
-    return replication;
+  public <T> Optional<T> find(Class<T> type) {
+    return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 
   @Override
-  public ConsensusTargets consensus() {
-    return consensus;
-  }
-
-  @Override
-  public DeployTargets deploys() {
-    return Objects.requireNonNull(deploys);
+  public List<String> workloads() {
+    return List.of();
   }
 
   @Override
