@@ -2,18 +2,19 @@ package dev.skew.system.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.simulation.LiveRun;
+import dev.skew.world.fault.FakeScope;
 import dev.skew.world.fault.FaultSyntaxException;
-import dev.skew.world.fault.RaftAct;
 import dev.skew.world.fault.RecordedWorld;
 import dev.skew.world.fault.TimelineEntry;
-import dev.skew.kernel.Reason;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
+import dev.skew.world.node.NodeActor;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Commands about the consensus group: how they are read, whom they mean, what comes of them. */
 class RaftActTest {
 
+  /** The members of {@link RecordedWorld}. */
+  private static final String FIVE_MEMBERS =
+      """
+      name: group
+      duration: 1m
+      topology:
+        nodes:
+          - { role: etcd, count: 5 }
+          - { role: client }
+      """;
+
   private final RecordedWorld world = new RecordedWorld();
-  private final RecordedGroup group = new RecordedGroup();
+  private final List<String> told = new ArrayList<>();
 
   @ParameterizedTest
   @CsvSource(
@@ -49,7 +61,7 @@ class RaftActTest {
   void whatNoRunCouldDoIsToldBefore(String line, @Nullable String reason)
       throws FaultSyntaxException {
     List<String> refusals =
-        Feasibility.refusals(FaultGrammar.parse(line), world.members(), ServiceMap.EMPTY);
+        Feasibility.refusals(FaultGrammar.parse(line), FakeScope.of(world.members()));
 
     assertThat(refusals).isEqualTo(reason == null ? List.of() : List.of(reason));
   }
@@ -58,84 +70,92 @@ class RaftActTest {
   void aWorldWithoutAGroupSaysSo() throws FaultSyntaxException {
     assertThat(
             Feasibility.refusals(
-                FaultGrammar.parse("chaos raft step-down"), List.of(), ServiceMap.EMPTY))
+                FaultGrammar.parse("chaos raft step-down"), FakeScope.of(List.of())))
         .containsExactly("no consensus group: the topology has no nodes of role etcd");
   }
 
   @Test
   void whatTheToolSaysIsInTheTrace() throws FaultSyntaxException {
-    world.operated(group);
+    try (LiveRun run = elected()) {
+      NodeId from = leader(run);
+      NodeId to = world.member((from.index() + 1) % 5).id();
+      operate(run);
 
-    world.nemesis().inject("1", FaultGrammar.parse("chaos raft move-leader --to etcd-1"));
-    group.answer.onAnswer(true, Reason.verbatim("Leadership transferred from etcd-0 to etcd-1"));
+      world.nemesis().inject("1", FaultGrammar.parse("chaos raft move-leader --to " + to));
+      run.advanceTo(10);
 
-    assertThat(group.done).containsExactly("MoveLeader[] [etcd-1]");
-    assertThat(world.lines())
-        .containsExactly(
-            "0s fault-injected etcd-1", "0s act-done Leadership transferred from etcd-0 to etcd-1");
-    assertThat(world.nemesis().isDisturbing()).isFalse();
+      assertThat(leader(run)).isEqualTo(to);
+      assertThat(world.lines())
+          .containsExactly(
+              "0s fault-injected " + to,
+              "0s act-done Leadership transferred from " + from + " to " + to);
+      assertThat(world.nemesis().isDisturbing()).isFalse();
+    }
   }
 
   @Test
   void whereNobodyIsNamedAllWhoBelieveThatTheyLeadStepDown() throws FaultSyntaxException {
-    world.operated(group);
-    group.claimants = List.of(world.member(0).id(), world.member(3).id());
+    try (LiveRun run = elected()) {
+      NodeId paused = leader(run);
+      run.perform("chaos node pause --nodes leader");
+      run.advanceTo(15);
+      NodeId successor = leader(run);
+      operate(run);
 
-    world.nemesis().inject("1", FaultGrammar.parse("chaos raft step-down"));
+      world.nemesis().inject("1", FaultGrammar.parse("chaos raft step-down"));
+      run.advanceTo(16);
 
-    assertThat(group.done).containsExactly("StepDown[down=PT1S] [etcd-0, etcd-3]");
+      NodeActor.Terminate order = new NodeActor.Terminate(SimTime.SECOND);
+      assertThat(successor).isNotEqualTo(paused);
+      assertThat(told).containsExactlyInAnyOrder(order + " " + paused, order + " " + successor);
+    }
   }
 
   @Test
   void nobodyStepsDownWhereNobodyLeads() throws FaultSyntaxException {
-    world.operated(group);
-    world.schedule(
-        TimelineEntry.at(Duration.ofSeconds(1), FaultGrammar.parse("chaos raft step-down")));
-
-    world.run();
+    performWithoutLeader("chaos raft step-down");
 
     assertThat(world.lines())
         .containsExactly("1s fault-refused no member reports itself as leader");
-    assertThat(group.done).isEmpty();
+    assertThat(told).isEmpty();
   }
 
   @Test
   void whatTheToolRefusesIsNotBegun() throws FaultSyntaxException {
-    world.operated(group);
-    group.refusal = Optional.of(Reason.verbatim("no leader endpoint given at [etcd-0]"));
-    world.schedule(
-        TimelineEntry.at(
-            Duration.ofSeconds(1), FaultGrammar.parse("chaos raft move-leader --to etcd-1")));
-
-    world.run();
+    performWithoutLeader("chaos raft move-leader --to etcd-1");
 
     assertThat(world.lines())
-        .containsExactly("1s fault-refused no leader endpoint given at [etcd-0]");
-    assertThat(group.done).isEmpty();
+        .containsExactly(
+            "1s fault-refused no leader endpoint given at [etcd-0 etcd-1 etcd-2 etcd-3 etcd-4]");
+    assertThat(told).isEmpty();
   }
 
-  /** A group that writes down what is done to it. */
-  private static final class RecordedGroup implements ConsensusTargets {
+  private void performWithoutLeader(String line) throws FaultSyntaxException {
+    try (LiveRun run = elected()) {
+      run.perform("chaos node crash --nodes majority");
+      run.advanceTo(15);
+      operate(run);
 
-    private final List<String> done = new ArrayList<>();
-    private List<NodeId> claimants = List.of();
-    private Optional<Reason> refusal = Optional.empty();
-    private Answer answer = (well, text) -> {};
-
-    @Override
-    public List<NodeId> claimants() {
-      return claimants;
+      world.schedule(TimelineEntry.at(Duration.ofSeconds(1), FaultGrammar.parse(line)));
+      world.run();
+      run.advanceTo(25);
     }
+  }
 
-    @Override
-    public Optional<Reason> refusal(RaftAct act, List<NodeId> nodes) {
-      return refusal;
-    }
+  /** Lets the recorded world's commands act on a running group. */
+  private void operate(LiveRun run) {
+    world.provide(run.cluster());
+    world.provide(run.cluster().deployment(EtcdSystem.ROLE));
+    run.onCommand((node, command) -> told.add(command + " " + node));
+  }
 
-    @Override
-    public void carryOut(RaftAct act, List<NodeId> nodes, Answer told) {
-      done.add(act + " " + nodes);
-      answer = told;
-    }
+  private static LiveRun elected() {
+    LiveRun run = new LiveRun(FIVE_MEMBERS);
+    run.advanceTo(5);
+    return run;
+  }
+
+  private static NodeId leader(LiveRun run) {
+    return run.cluster().deployment(EtcdSystem.ROLE).leader().orElseThrow();
   }
 }

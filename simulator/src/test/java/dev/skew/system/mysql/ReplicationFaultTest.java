@@ -3,6 +3,9 @@ package dev.skew.system.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.skew.rehearse.simulation.LiveRun;
+import dev.skew.rehearse.simulation.Plays;
+import dev.skew.world.fault.FakeScope;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -11,24 +14,16 @@ import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.RecordedWorld;
 import dev.skew.world.fault.ReplicationFault;
-import dev.skew.world.fault.TimelineEntry;
-import dev.skew.kernel.EventQueue;
-import dev.skew.kernel.Reason;
-import dev.skew.kernel.Seed;
-import dev.skew.kernel.Trace;
-import dev.skew.world.fault.ReplicationFault.Threads;
-import dev.skew.world.fault.TimelineEntry.Window;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.Feasibility;
-import dev.skew.world.fault.nemesis.Nemesis;
+import dev.skew.world.node.NodeActor;
+import dev.skew.world.replica.ReplicaOrder;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,9 +32,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands of replication: as the chaos menu prints them, on replicas, or refused. */
 class ReplicationFaultTest {
 
-  private final Servers servers = new Servers();
-  private final EventQueue queue = new EventQueue();
-  private final Trace trace = new Trace(queue);
+  private static final String FOUR_SERVERS =
+      """
+      name: replicas
+      duration: 1m
+      topology:
+        nodes:
+          - { role: mysql, count: 4 }
+      """;
+
+  private static final List<FaultTargets.Member> SERVERS =
+      Plays.read(FOUR_SERVERS).topology().members();
+
+  private final List<String> orders = new ArrayList<>();
   private final List<String> refusals = new ArrayList<>();
 
   @Test
@@ -92,7 +97,7 @@ class ReplicationFaultTest {
   void aCountMeansReplicasAndNeverThePrimary() {
     schedule(1, "chaos throttle replication --latency 10s --replicas all");
 
-    assertThat(servers.done)
+    assertThat(orders)
         .containsExactly("throttle mysql-1 10s", "throttle mysql-2 10s", "throttle mysql-3 10s");
   }
 
@@ -103,7 +108,7 @@ class ReplicationFaultTest {
         "chaos throttle replication --latency 10s --replicas mysql-1 --duration 5s",
         "chaos throttle replication --latency 0s --replicas mysql-1 --duration 2s");
 
-    assertThat(servers.done)
+    assertThat(orders)
         .containsExactly(
             "throttle mysql-1 10s",
             "throttle mysql-1 0s",
@@ -118,7 +123,7 @@ class ReplicationFaultTest {
         "chaos throttle replication --latency 10s --replicas mysql-1 --duration 2s",
         "chaos throttle replication --latency 5s --replicas mysql-1 --duration 3s");
 
-    assertThat(servers.done)
+    assertThat(orders)
         .containsExactly(
             "throttle mysql-1 10s",
             "throttle mysql-1 5s",
@@ -130,8 +135,7 @@ class ReplicationFaultTest {
   void threadsThatWereStoppedStartAgainAtTheEnd() {
     schedule(5, "chaos replication stop --thread sql --nodes mysql-1 --duration 2s");
 
-    assertThat(servers.done)
-        .containsExactly("Stop[threads=SQL] mysql-1", "Start[threads=" + Threads.SQL + "] mysql-1");
+    assertThat(orders).containsExactly("Stop[thread=SQL] mysql-1", "Start[thread=SQL] mysql-1");
   }
 
   @Test
@@ -142,21 +146,21 @@ class ReplicationFaultTest {
         "chaos replication start --thread io --nodes mysql-1",
         "chaos replication start --nodes mysql-1");
 
-    assertThat(servers.done)
+    assertThat(orders)
         .containsExactly(
-            "Stop[threads=SQL] mysql-1",
-            "Start[threads=IO] mysql-1",
-            "Start[threads=BOTH] mysql-1");
+            "Stop[thread=SQL] mysql-1",
+            "Start[thread=IO] mysql-1",
+            "Start[thread=IO] mysql-1",
+            "Start[thread=SQL] mysql-1");
   }
 
   @Test
   void whatAServerRefusesIsNotDone() {
-    servers.refusal = Optional.of(Reason.verbatim("the PRIMARY is not available"));
+    schedule(2, "chaos node crash --nodes mysql-0", "chaos replication promote --node mysql-1");
 
-    schedule(1, "chaos replication promote --node mysql-1");
-
-    assertThat(servers.done).isEmpty();
-    assertThat(refusals).containsExactly("the PRIMARY is not available");
+    assertThat(orders).isEmpty();
+    assertThat(refusals)
+        .containsExactly(MysqlReason.SWITCHOVER_NEEDS_PRIMARY.with("mysql-0").text());
   }
 
   @Test
@@ -164,9 +168,8 @@ class ReplicationFaultTest {
     FaultScript script =
         FaultGrammar.parse("chaos throttle replication --latency 10s --replicas 2");
 
-    assertThat(Feasibility.refusals(script, servers.members(), ServiceMap.EMPTY)).isEmpty();
-    assertThat(
-            Feasibility.refusals(script, List.of(new RecordedWorld().member(0)), ServiceMap.EMPTY))
+    assertThat(Feasibility.refusals(script, FakeScope.of(SERVERS))).isEmpty();
+    assertThat(Feasibility.refusals(script, FakeScope.of(List.of(new RecordedWorld().member(0)))))
         .hasSize(1);
   }
 
@@ -179,85 +182,44 @@ class ReplicationFaultTest {
     "chaos store timeout --factor 2, no quorum store"
   })
   void whatNoRunCouldDoIsSaidBeforeIt(String line, String reason) throws FaultSyntaxException {
-    List<FaultTargets.Member> members = new ArrayList<>(servers.members());
+    List<FaultTargets.Member> members = new ArrayList<>(SERVERS);
     members.add(new FaultTargets.Member(new NodeId(9, "db-0"), "service", new Region("local")));
 
-    assertThat(Feasibility.refusals(FaultGrammar.parse(line), members, ServiceMap.EMPTY))
+    assertThat(Feasibility.refusals(FaultGrammar.parse(line), FakeScope.of(members)))
         .singleElement()
         .satisfies(refusal -> assertThat(refusal).startsWith(reason));
   }
 
+  /** Performs one line a second on running servers, and lets so many seconds pass in all. */
   private void schedule(int seconds, String... lines) {
-    trace.listen(
-        (atNanos, event) -> {
-          if (event instanceof FaultEvent.Refused refused) {
-            refusals.add(refused.reason());
-          }
-        });
-    List<TimelineEntry> entries = new ArrayList<>();
-    for (String line : lines) {
-      Window now =
-          new Window(Duration.ofSeconds(entries.size()), Duration.ofSeconds(entries.size()));
-      entries.add(new TimelineEntry("", now, null, script(line), ""));
-    }
-    new Nemesis(queue, trace, new Seed(1), servers.asTargets()).schedule(entries);
-    while (queue.nextDueNanos() <= Duration.ofSeconds(seconds).toNanos()) {
-      queue.runNext();
+    int booted = 5;
+    try (LiveRun run = new LiveRun(FOUR_SERVERS)) {
+      run.cluster()
+          .trace()
+          .on(FaultEvent.Refused.class, (atNanos, refused) -> refusals.add(refused.reason()));
+      run.onCommand(this::record);
+      for (int i = 0; i < lines.length; i++) {
+        run.advanceTo(booted + i);
+        run.perform(lines[i]);
+      }
+      run.advanceTo(booted + seconds);
     }
   }
 
-  private static FaultScript script(String line) {
-    try {
-      return FaultGrammar.parse(line);
-    } catch (FaultSyntaxException e) {
-      throw new AssertionError(line, e);
+  private void record(NodeId node, NodeActor.Command command) {
+    if (!(command instanceof NodeActor.Deliver delivery)) {
+      return;
+    }
+    if (delivery.message() instanceof ReplicaOrder.Delay delay) {
+      orders.add("throttle " + node + " " + Quantities.duration(Duration.ofNanos(delay.nanos())));
+    } else if (delivery.message() instanceof ReplicaOrder.UsualDelay) {
+      orders.add("throttle " + node + " as usual");
+    } else {
+      orders.add(delivery.message() + " " + node);
     }
   }
 
   private static FaultCommand command(String line) throws FaultSyntaxException {
     return FaultGrammar.parse(line).steps().get(0).command();
-  }
-
-  /** Four servers of which the first is the primary, that write down what is done to them. */
-  private static final class Servers implements ReplicaTargets {
-
-    final List<String> done = new ArrayList<>();
-    Optional<Reason> refusal = Optional.empty();
-    private final RecordedWorld world = new RecordedWorld();
-
-    List<FaultTargets.Member> members() {
-      List<FaultTargets.Member> members = new ArrayList<>();
-      for (int i = 0; i < 4; i++) {
-        members.add(
-            new FaultTargets.Member(new NodeId(i, "mysql-" + i), ROLE, new Region("local")));
-      }
-      return members;
-    }
-
-    FaultTargets asTargets() {
-      world.replicated(members(), this);
-      return world;
-    }
-
-    @Override
-    public List<NodeId> replicas() {
-      return members().stream().skip(1).map(FaultTargets.Member::id).toList();
-    }
-
-    @Override
-    public Optional<Reason> refusal(ReplicationFault fault, NodeId node) {
-      return refusal;
-    }
-
-    @Override
-    public void throttle(NodeId node, @Nullable Duration latency) {
-      String delay = latency == null ? "as usual" : Quantities.duration(latency);
-      done.add("throttle " + node + " " + delay);
-    }
-
-    @Override
-    public void carryOut(ReplicationFault fault, NodeId node) {
-      done.add(fault + " " + node);
-    }
   }
 }
