@@ -3,11 +3,14 @@ package dev.skew.system.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.simulation.Plays;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
+import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Verb;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,10 +21,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What can be said about services, and what cannot. */
 class ServiceFaultTest {
 
-  private static final ServiceMap SHOP =
-      new ServiceMap(
-          List.of("api-gw", "svc-order", "database"),
-          List.of("api-gw:svc-order", "svc-order:database"));
+  private static final String SHOP =
+      """
+      name: shop
+      duration: 1m
+      topology:
+        nodes:
+          - { role: service, service: api-gw }
+          - { role: service, service: svc-order }
+          - { role: service, service: database }
+      services:
+        graph:
+          - { name: api-gw }
+          - { name: svc-order }
+          - { name: database }
+        edges:
+          - { from: api-gw, to: svc-order }
+          - { from: svc-order, to: database }
+      """;
 
   @ParameterizedTest
   @ValueSource(
@@ -82,14 +99,17 @@ class ServiceFaultTest {
       })
   void aNameThatIsNotThereIsRefusedWithTheNearest(String line, String reason)
       throws FaultSyntaxException {
-    List<String> refusals = Feasibility.refusals(FaultGrammar.parse(line), List.of(), SHOP);
+    List<String> refusals =
+        Feasibility.refusals(FaultGrammar.parse(line), Names.of(Plays.read(SHOP)));
 
     assertThat(refusals).contains(reason);
   }
 
   @Test
   void everyCommandHasHelp() {
-    for (Verb<?> verb : ServiceFaults.ALL) {
+    assertThat(ServiceFaults.ALL).isNotEmpty();
+    for (FaultType<?> type : ServiceFaults.ALL) {
+      Verb<?> verb = type.verb();
       assertThat(FaultGrammar.helpFor(verb.call() + " --help"))
           .hasValueSatisfying(help -> assertThat(help).startsWith("Usage: " + verb.call()));
     }

@@ -2,7 +2,13 @@ package dev.skew.system.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.world.fault.DeployFault;
+import dev.skew.world.fault.DeployFault.Ratio;
+import dev.skew.world.fault.DeployFault.Whole;
+import dev.skew.world.fault.FakeScope;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -10,21 +16,18 @@ import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.RecordedWorld;
 import dev.skew.world.fault.TimelineEntry;
-import dev.skew.kernel.SimTime;
-import dev.skew.world.fault.DeployFault.Ratio;
-import dev.skew.world.fault.DeployFault.Whole;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import dev.skew.world.version.Release;
-import dev.skew.world.version.Releases;
 import dev.skew.world.version.Revision;
 import dev.skew.world.version.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,11 +39,12 @@ class DeployFaultTest {
   private static final Version OLD = new Version(2, 1, 0);
   private static final Version NEW = new Version(2, 2, 0);
 
-  private final Installations stores = new Installations(6);
   private final RecordedWorld world = new RecordedWorld();
+  private final Installations stores = new Installations(6, world.queue());
 
   DeployFaultTest() {
-    world.deployable(stores.members(), stores);
+    world.join(stores.members());
+    world.provide(stores);
   }
 
   @Test
@@ -245,7 +249,7 @@ class DeployFaultTest {
 
   @Test
   void aVersionWithoutARowInTheTableIsRefused() {
-    stores.releases = new Releases(List.of(Release.plain(OLD), Release.plain(NEW)));
+    world.provide(settingsWith(OLD, NEW));
 
     run(
         "chaos deploy --version v9.0.0",
@@ -260,7 +264,7 @@ class DeployFaultTest {
   @Test
   void aMixGetsTheNextReleaseOfTheTable() {
     Version later = new Version(3, 0, 0);
-    stores.releases = new Releases(List.of(Release.plain(OLD), Release.plain(later)));
+    world.provide(settingsWith(OLD, later));
 
     run("chaos deploy --version mixed");
 
@@ -278,8 +282,7 @@ class DeployFaultTest {
     assertThat(
             Feasibility.refusals(
                 FaultGrammar.parse("chaos deploy --version mixed --ratio 1:99"),
-                stores.members(),
-                new ServiceMap(List.of(), List.of())))
+                FakeScope.of(stores.members())))
         .containsExactly(reason);
   }
 
@@ -295,9 +298,7 @@ class DeployFaultTest {
   void aWorldWithoutStoresSaysSoBeforeTheRun() throws FaultSyntaxException {
     FaultScript script = FaultGrammar.parse("chaos deploy --version v2.2.0");
 
-    assertThat(
-            Feasibility.refusals(
-                script, new RecordedWorld().members(), new ServiceMap(List.of(), List.of())))
+    assertThat(Feasibility.refusals(script, FakeScope.of(new RecordedWorld().members())))
         .containsExactly("a deploy requires nodes of role store; the topology has none");
   }
 
@@ -317,15 +318,32 @@ class DeployFaultTest {
     return FaultGrammar.parse(line).steps().get(0).command();
   }
 
+  /** The default settings with a table of releases. */
+  private static StoreSettings settingsWith(Version... versions) {
+    StoreSettings usual = StoreSettings.DEFAULT;
+    List<Release> releases = Stream.of(versions).map(Release::plain).toList();
+    return new StoreSettings(
+        usual.keyspaces(),
+        usual.vnodes(),
+        usual.writeTimeout(),
+        usual.readTimeout(),
+        usual.repair(),
+        usual.commitLog(),
+        usual.uncertainty(),
+        usual.byzantine(),
+        new StoreSettings.Software(usual.software().beacons(), releases));
+  }
+
   /** Stores and what is installed on them. */
   private static final class Installations implements DeployTargets {
 
     private final TreeMap<NodeId, Version> installed = new TreeMap<>();
     private final List<Revision> revisions = new ArrayList<>();
-    private Releases releases = Releases.ALIKE;
+    private final Rollouts rollouts;
     private @Nullable NodeId served;
 
-    Installations(int count) {
+    Installations(int count, EventQueue queue) {
+      rollouts = new Rollouts(queue, this);
       for (int i = 0; i < count; i++) {
         installed.put(new NodeId(10 + i, "store-" + i), OLD);
       }
@@ -338,7 +356,7 @@ class DeployFaultTest {
 
     List<FaultTargets.Member> members() {
       return installed.keySet().stream()
-          .map(id -> new FaultTargets.Member(id, DeployTargets.ROLE, new Region("local")))
+          .map(id -> new FaultTargets.Member(id, StoreSystem.ROLE, new Region("local")))
           .toList();
     }
 
@@ -357,8 +375,8 @@ class DeployFaultTest {
     }
 
     @Override
-    public Releases releases() {
-      return releases;
+    public Rollouts rollouts() {
+      return rollouts;
     }
   }
 }
