@@ -3,22 +3,22 @@ package dev.skew.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.Model;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReasonCodeTest {
 
-  /** By name, because the enums are package-private. */
-  private static final List<String> ENUMS =
-      List.of(
-          "dev.skew.world.fault.Refusal",
-          "dev.skew.world.quorum.StoreError",
-          "dev.skew.world.replica.SwitchoverError",
-          "dev.skew.rehearse.simulation.OperatorReply");
+  private static final Path SOURCES = Path.of("src/main/java");
+  private static final Pattern ENUM = Pattern.compile("enum \\w+ implements [^{]*\\bReasonCode\\b");
 
   private record Code(String name, String template) implements ReasonCode {}
 
@@ -37,7 +37,7 @@ class ReasonCodeTest {
   @Test
   void codesAreUniqueAndIncludeEveryReleasedOne() throws IOException, ClassNotFoundException {
     List<String> codes = new ArrayList<>();
-    for (String type : ENUMS) {
+    for (String type : enums()) {
       for (Object constant : Class.forName(type).getEnumConstants()) {
         codes.add(((ReasonCode) constant).name());
       }
@@ -59,6 +59,24 @@ class ReasonCodeTest {
           .isEqualTo(hash(model, new Code("MEMBER_DOWN", "cannot reach {0}")))
           .isNotEqualTo(hash(model, new Code("LAST_VOTER", "{0} is down")));
     }
+  }
+
+  /** The names of all enums of reason codes, most of which are package-private. */
+  private static List<String> enums() throws IOException {
+    List<String> names = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (ENUM.matcher(Files.readString(file)).find()) {
+          names.add(
+              SOURCES
+                  .relativize(file)
+                  .toString()
+                  .replace(".java", "")
+                  .replace(File.separator, "."));
+        }
+      }
+    }
+    return names;
   }
 
   private static String hash(Model model, ReasonCode code) {

@@ -3,14 +3,7 @@ package dev.skew.rehearse.monitor;
 import static dev.skew.rehearse.simulation.Plays.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.observe.exporter.ClientExporter;
-import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.telemetry.Metric;
-import dev.skew.system.etcd.EtcdExporter;
-import dev.skew.system.host.NodeExporter;
-import dev.skew.system.mysql.MysqlExporter;
-import dev.skew.system.service.ServiceExporter;
-import dev.skew.system.store.StoreExporter;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -23,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -71,18 +65,28 @@ class MetricReferenceTest {
           mix: { read: 50, write: 50 }
       """;
 
-  /** Titles, and whose metrics stand below them. */
-  private static final Map<String, Class<?>> EXPORTERS = new LinkedHashMap<>();
+  /** Titles, and the metrics that stand below them. */
+  private static final Map<String, List<Metric>> SECTIONS = new LinkedHashMap<>();
 
   static {
-    EXPORTERS.put("Every process", process());
-    EXPORTERS.put("etcd", EtcdExporter.class);
-    EXPORTERS.put("node_exporter", NodeExporter.class);
-    EXPORTERS.put("mysqld_exporter", MysqlExporter.class);
-    EXPORTERS.put("Quorum store", StoreExporter.class);
-    EXPORTERS.put("Services", ServiceExporter.class);
-    EXPORTERS.put("Clients", ClientExporter.class);
-    EXPORTERS.put("Custom metrics", InHouseExporter.class);
+    // MysqlExporter also declares one metric that the real exporter does not have.
+    Map<Boolean, List<Metric>> mysql =
+        declaredBy("system.mysql.MysqlExporter").stream()
+            .collect(
+                Collectors.partitioningBy(
+                    metric -> metric.name().equals("mysql_slave_lag_seconds")));
+    List<Metric> custom = new ArrayList<>(mysql.getOrDefault(true, List.of()));
+    custom.addAll(declaredBy("system.store.StorePage"));
+    custom.addAll(declaredBy("system.etcd.EtcdDeployment"));
+    custom.addAll(declaredBy("observe.exporter.InHouseExporter"));
+    SECTIONS.put("Every process", declaredBy("observe.exporter.ProcessMetrics"));
+    SECTIONS.put("etcd", declaredBy("system.etcd.EtcdExporter"));
+    SECTIONS.put("node_exporter", declaredBy("system.host.NodeExporter"));
+    SECTIONS.put("mysqld_exporter", mysql.getOrDefault(false, List.of()));
+    SECTIONS.put("Quorum store", declaredBy("system.store.StoreExporter"));
+    SECTIONS.put("Services", declaredBy("system.service.ServiceExporter"));
+    SECTIONS.put("Clients", declaredBy("observe.exporter.ClientExporter"));
+    SECTIONS.put("Custom metrics", custom);
   }
 
   /** What the queries that are printed on the operations pages read, but for {@code up}. */
@@ -121,7 +125,7 @@ class MetricReferenceTest {
   @Test
   void everyMetricThatIsDeclaredIsSeenAndNoOther() {
     List<Metric> declared = new ArrayList<>();
-    EXPORTERS.values().forEach(exporter -> declared.addAll(declaredBy(exporter)));
+    SECTIONS.values().forEach(declared::addAll);
 
     assertThat(labelsSeen.keySet())
         .extracting(Metric::name)
@@ -151,11 +155,11 @@ class MetricReferenceTest {
 
   private static String tables() {
     StringBuilder page = new StringBuilder();
-    EXPORTERS.forEach(
-        (title, exporter) -> {
+    SECTIONS.forEach(
+        (title, metrics) -> {
           page.append("\n## ").append(title).append("\n\n");
           page.append("| Name | Type | Labels | Description |\n|---|---|---|---|\n");
-          declaredBy(exporter).forEach(metric -> page.append(line(metric)));
+          metrics.forEach(metric -> page.append(line(metric)));
         });
     return page.toString();
   }
@@ -169,19 +173,19 @@ class MetricReferenceTest {
             metric.help());
   }
 
-  /** What the others share has no need to be public. */
-  private static Class<?> process() {
+  /** By name, because not all of these classes are public. */
+  private static Class<?> load(String name) {
     try {
-      return Class.forName("dev.skew.observe.exporter.ProcessMetrics");
+      return Class.forName("dev.skew." + name);
     } catch (ClassNotFoundException e) {
       throw new AssertionError(e);
     }
   }
 
   /** In the order in which they stand in the exporter. */
-  private static List<Metric> declaredBy(Class<?> exporter) {
+  private static List<Metric> declaredBy(String exporter) {
     List<Metric> declared = new ArrayList<>();
-    for (Field field : exporter.getDeclaredFields()) {
+    for (Field field : load(exporter).getDeclaredFields()) {
       if (field.getType() == Metric.class) {
         declared.add(read(field));
       }

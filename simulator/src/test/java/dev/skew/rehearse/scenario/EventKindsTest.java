@@ -21,6 +21,9 @@ class EventKindsTest {
   private static final Path LIST =
       Path.of("src/main/resources/dev/skew/rehearse/scenario", EventKinds.FILE);
 
+  /** An event that only stands behind a log line and is never recorded. */
+  private static final String LOG_ONLY = "ProcessStarting.java";
+
   @Test
   void theListOfEventsIsThatOfTheSources() throws IOException {
     String events =
@@ -47,9 +50,12 @@ class EventKindsTest {
   /** Those whose events reach the trace of a run. */
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String part : List.of("kernel", "world")) {
+    for (String part : List.of("kernel", "world", "system")) {
       try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/skew", part))) {
-        files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+        files
+            .filter(file -> file.toString().endsWith(".java"))
+            .filter(file -> !file.endsWith(LOG_ONLY))
+            .forEach(sources::add);
       }
     }
     return sources;
