@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +40,18 @@ class OperatorCommandsTest {
     assertThat(texts(report))
         .anyMatch(text -> text.startsWith("refused: chaos node pause --nodes 9 --role etcd: "));
     assertThat(report.virtualNanos()).isEqualTo(30 * SECOND);
+    assertThat(report.criteria())
+        .filteredOn(criterion -> criterion.name().equals("audit-trail"))
+        .extracting(Criterion::judgement)
+        .containsExactly(Criterion.Judgement.MET);
+  }
+
+  @Test
+  void aPartitionWithoutPeersIsRefusedAndTheAuditTrailIsComplete() {
+    Report report = run(new TimedCommand(10 * SECOND, "chaos network partition --nodes all"));
+
+    assertThat(texts(report))
+        .anyMatch(text -> text.startsWith("refused: ") && text.contains("leaves no peers"));
     assertThat(report.criteria())
         .filteredOn(criterion -> criterion.name().equals("audit-trail"))
         .extracting(Criterion::judgement)
