@@ -25,6 +25,11 @@ public final class Terminal {
     this.runner = runner;
   }
 
+  /** With the simulation that the real program uses. */
+  public static Terminal wired() {
+    return new Terminal(Wiring.runner());
+  }
+
   /** With a person in front of it, who sees colours and progress. */
   public Terminal watched() {
     isWatched = true;
@@ -64,7 +69,7 @@ public final class Terminal {
   /** What came of a command line. */
   public record Answer(int exitCode, String out, String err) {
 
-    boolean showsAStackTrace() {
+    public boolean showsAStackTrace() {
       return STACK_FRAME.matcher(out + err).find();
     }
   }

@@ -3,11 +3,10 @@ package dev.skew.serve.cli.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.Wiring;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.input.OpenMetricsFile;
 import dev.skew.serve.history.ScriptedServer;
 import java.io.IOException;
@@ -61,7 +60,7 @@ class BacktestCommandTest {
   }
 
   private Terminal.Answer backtest(String... options) {
-    return new Terminal(Wiring.runner())
+    return Terminal.wired()
         .type(
             Stream.concat(Stream.of("backtest", rules, "--openmetrics", dump), Stream.of(options))
                 .toArray(String[]::new));
@@ -145,7 +144,7 @@ class BacktestCommandTest {
             .formatted(values);
     try (ScriptedServer server = new ScriptedServer(ScriptedServer.reply(200, body))) {
       Terminal.Answer answer =
-          new Terminal(Wiring.runner())
+          Terminal.wired()
               .watched()
               .type(
                   "backtest",

@@ -3,7 +3,6 @@ package dev.skew.serve.cli.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.Wiring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ class BacktestDeliveryTest {
             """);
 
     Terminal.Answer answer =
-        new Terminal(Wiring.runner())
+        Terminal.wired()
             .type("backtest", rules.toString(), "--openmetrics=" + dump, "--routing=" + routing);
 
     assertThat(answer.out()).contains("Down, 1 time: it resolved before a notification was due");

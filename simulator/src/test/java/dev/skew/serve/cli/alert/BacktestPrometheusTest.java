@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.Wiring;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.oracle.RealTools;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.backtest.TimeRanges;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.history.ScriptedServer;
 import dev.skew.testkit.Poll;
 import java.net.URI;
@@ -251,8 +250,7 @@ class BacktestPrometheusTest {
             "--format=json",
             "--prometheus",
             url);
-    return new Terminal(Wiring.runner())
-        .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    return Terminal.wired().type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   private void start(String config, String webConfig) throws Exception {

@@ -3,7 +3,6 @@ package dev.skew.serve.cli.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.Wiring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ class BacktestTuneTest {
     String history = "--openmetrics=" + Files.writeString(folder.resolve("dump.om"), dump);
     String incident = "--exclude=1970-01-01T10:00..1970-01-01T11:00";
     String better = folder.resolve("better.yml").toString();
-    Terminal terminal = new Terminal(Wiring.runner());
+    Terminal terminal = Terminal.wired();
 
     Terminal.Answer tuning =
         terminal.type(
