@@ -143,7 +143,8 @@ class RelabelingTest {
       throws BadFileException, IOException {
     StringBuilder text = new StringBuilder("scrape_configs:\n");
     for (int i = 0; i < cases().size(); i++) {
-      Labels labels = target.discoveredLabels(profile(cases().get(i), i).job(ScrapeJob.ETCD));
+      Labels labels =
+          target.discoveredLabels(profile(cases().get(i), i).job(ScrapeJob.named("etcd")));
       text.append(
           "- {job_name: j%d, static_configs: [{targets: ['%s'], labels: %s}], %s}\n"
               .formatted(
@@ -164,7 +165,7 @@ class RelabelingTest {
   }
 
   private static DiscoveredTarget target(int port) {
-    return new DiscoveredTarget(ScrapeJob.ETCD, "127.0.0.1", "etcd", "eu", port);
+    return new DiscoveredTarget(ScrapeJob.named("etcd"), "127.0.0.1", "etcd", "eu", port);
   }
 
   private static MonitoringProfile profile(String line, int number) throws BadFileException {

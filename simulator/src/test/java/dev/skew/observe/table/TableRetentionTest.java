@@ -64,13 +64,13 @@ class TableRetentionTest {
 
   @Test
   void unresolvedConflictsAreDroppedToo() {
-    ConflictTable table =
-        new ConflictTable(
-            new SiteClocks(
-                new WallTime(0),
-                node -> {
-                  throw new AssertionError("conflicts use no node's clock");
-                }));
+    SiteClocks clocks =
+        new SiteClocks(
+            new WallTime(0),
+            node -> {
+              throw new AssertionError("conflicts use no node's clock");
+            });
+    ConflictTable table = new ConflictTable(clocks, new WriteLog(clocks));
     detect(table, 0, 100_000);
     long bytes = table.estimatedBytes();
 

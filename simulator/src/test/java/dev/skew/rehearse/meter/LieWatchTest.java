@@ -2,8 +2,8 @@ package dev.skew.rehearse.meter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.system.etcd.server.VoteEvent;
 import dev.skew.world.quorum.StoreEvent.Accused;
 import dev.skew.world.quorum.StoreEvent.ContradictionFound;
@@ -12,6 +12,7 @@ import dev.skew.world.quorum.StoreEvent.QuarantineDecided;
 import dev.skew.world.raft.BallotBook.DoubleVote;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Who sees everything knows which accusation is false, and since when a liar could be caught. */
@@ -19,9 +20,26 @@ class LieWatchTest {
 
   private static final NodeId HONEST = new NodeId(0, "store-0");
   private static final NodeId LIAR = new NodeId(1, "store-1");
-  private static final NodeId OTHER = new NodeId(2, "etcd-2");
+  private static final NodeId OTHER = new NodeId(5, "etcd-2");
 
-  private final LieWatch watch = new LieWatch();
+  /** Each system tells the watch of its own events. */
+  private static final String STORE_AND_ETCD =
+      """
+      name: lies
+      duration: 10s
+      topology:
+        nodes:
+          - { role: store, count: 3 }
+          - { role: etcd, count: 3 }
+      """;
+
+  private final LiveRun run = new LiveRun(STORE_AND_ETCD);
+  private final LieWatch watch = run.cluster().lies();
+
+  @AfterEach
+  void close() {
+    run.close();
+  }
 
   @Test
   void anAccusationIsFalseWhereItsNodeHadToldNoLie() {
@@ -89,6 +107,7 @@ class LieWatchTest {
   }
 
   private void at(int second, TraceEvent event) {
-    watch.onTrace(second * SimTime.SECOND, event);
+    run.advanceTo(second);
+    run.cluster().trace().record(event);
   }
 }

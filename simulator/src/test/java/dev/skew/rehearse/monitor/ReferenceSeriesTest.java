@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class ReferenceSeriesTest {
 
   private static final Path RESOURCE =
-      Path.of("src/main/resources/dev/skew/rehearse/simulation/reference-series.txt");
+      Path.of("src/main/resources/dev/skew/rehearse/monitor/reference-series.txt");
 
   @Test
   void resourceListsWhatTheReferenceClusterExports() throws IOException {

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario;
 
-import static dev.skew.rehearse.scenario.ScenarioReaderTest.problems;
+import static dev.skew.rehearse.simulation.Plays.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

@@ -79,7 +79,7 @@ class MonitoringProfileTest {
             "{extends: kube-prometheus, labels: {cluster: prod}, jobs: {etcd: {scrape_interval: 5s, labels: {pod: ''}}}}");
 
     DiscoveredTarget.Resolved target =
-        new DiscoveredTarget(ScrapeJob.ETCD, "etcd-0", "etcd", "eu", 2379)
+        new DiscoveredTarget(ScrapeJob.named("etcd"), "etcd-0", "etcd", "eu", 2379)
             .resolve(profile)
             .orElseThrow();
 

@@ -1,9 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.scenario.ConsensusSettings.Unsafe;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Expectation.Condition;
@@ -288,12 +286,5 @@ class ScenarioReaderTest {
 
   private static Scenario read(String text) throws ScenarioException {
     return ScenarioReader.read("test.yaml", "name: test\nduration: 1m\n" + text);
-  }
-
-  static List<String> problems(String text) {
-    ScenarioException wrong =
-        catchThrowableOfType(ScenarioException.class, () -> ScenarioReader.read("test.yaml", text));
-    assertThat(wrong).describedAs("problems of\n%s", text).isNotNull();
-    return wrong.problems().stream().map(Problem::toString).toList();
   }
 }

@@ -7,6 +7,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.skew.rehearse.simulation.Plays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,7 +185,7 @@ class ScenarioSchemaTest {
       })
   void readerAndSchemaBothRefuse(String more) {
     assertThat(schemaErrors(HEAD + more)).isNotEmpty();
-    assertThat(ScenarioReaderTest.problems(HEAD + more)).isNotEmpty();
+    assertThat(Plays.problems(HEAD + more)).isNotEmpty();
   }
 
   private static List<String> schemaErrors(String yaml) {

@@ -56,7 +56,7 @@ class OnlookerTest {
       Cluster watched = Objects.requireNonNull(cluster);
       looks.add(watched.queue().nowNanos());
       watched
-          .consensus()
+          .deployment("etcd")
           .leader()
           .ifPresent(leader -> commits.add(watched.consensus().commitIndex(leader)));
       nextNanos += intervalNanos;

@@ -1,5 +1,9 @@
 package dev.skew.rehearse.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -30,6 +34,14 @@ public final class Plays {
     } catch (ScenarioException wrong) {
       throw new AssertionError(wrong);
     }
+  }
+
+  /** The errors of a scenario, which must have some. */
+  public static List<String> problems(String text) {
+    ScenarioException wrong =
+        catchThrowableOfType(ScenarioException.class, () -> ScenarioReader.read("test.yaml", text));
+    assertThat(wrong).describedAs("problems of\n%s", text).isNotNull();
+    return wrong.problems().stream().map(Problem::toString).toList();
   }
 
   /** What an operator types. */

@@ -2,10 +2,11 @@ package dev.skew.rehearse.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.timeline.LastEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -139,8 +140,8 @@ class SimulationTest {
           }
 
           @Override
-          public Optional<dev.skew.kernel.TraceListener> traceListener() {
-            return Optional.of((atNanos, event) -> LastEvents.render(event));
+          public Optional<TraceListener> traceListener() {
+            return Optional.of((atNanos, event) -> new TraceJson().lineOf(atNanos, event));
           }
         };
 

@@ -29,6 +29,7 @@ import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,13 +51,16 @@ class FaultGrammarTest {
     assertThat(FaultGrammar.parse("chaos node lie --probability 0.1 --duration 5m"))
         .isEqualTo(
             FaultScript.of(
-                FaultCommand.of(new NodeFault.Lie(0.1, Untruth.ALL), NodeSelector.of(new Count(1)))
+                FaultCommand.of(
+                        new NodeFault.Lie(
+                            0.1, Set.of(Untruth.VALUE, Untruth.STALE, Untruth.DIGEST)),
+                        NodeSelector.of(new Count(1)))
                     .withDuration(Duration.ofMinutes(5))));
     assertThat(FaultGrammar.parse("chaos node lie --what vote --probability 50% --nodes leader"))
         .isEqualTo(
             FaultScript.of(
                 FaultCommand.of(
-                    new NodeFault.Lie(0.5, Untruth.OF_MEMBERS),
+                    new NodeFault.Lie(0.5, Set.of(Untruth.VOTE)),
                     NodeSelector.of(NodeSelector.Group.LEADER))));
     assertThat(FaultGrammar.parse("chaos time drift --rate +50ms/min --nodes 20%"))
         .isEqualTo(
@@ -122,8 +126,8 @@ class FaultGrammarTest {
       delimiter = '|',
       value = {
         "chaos | 0 | chaos requires a command; expected one of network, node, time,"
-            + " workload, clear, raft, store, writes, throttle, replication, service,"
-            + " deploy, client",
+            + " workload, client, writes, clear, raft, store, deploy, throttle,"
+            + " replication, service",
         "chaos netwrok partition --nodes 1 | 6 | unknown command \"chaos netwrok\";"
             + " did you mean network?",
         "chaos network --nodes 1 | 6 | chaos network requires a subcommand; expected"
@@ -214,7 +218,7 @@ class FaultGrammarTest {
 
   @Test
   void everyCommandHasHelpThatNamesItsFlags() {
-    for (Verb<?> verb : FaultTypes.ALL) {
+    for (Verb<?> verb : FaultTypes.verbs()) {
       String help = FaultGrammar.helpFor(verb.call() + " --help").orElseThrow();
       assertThat(help).startsWith("Usage: " + verb.call());
       verb.bindings().forEach(one -> assertThat(help).contains("--" + one.flag().name()));

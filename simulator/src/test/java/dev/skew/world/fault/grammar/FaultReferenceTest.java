@@ -87,7 +87,7 @@ class FaultReferenceTest {
   private static String written() {
     StringBuilder page = new StringBuilder(HEAD);
     append(page, "chaos", FaultGrammar.help(""));
-    for (Verb<?> verb : FaultTypes.ALL) {
+    for (Verb<?> verb : FaultTypes.verbs()) {
       String topic = verb.call().substring("chaos ".length());
       append(page, verb.call(), FaultGrammar.help(topic));
     }
