@@ -2,6 +2,8 @@ package dev.skew.rehearse.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.Trace;
+import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.world.check.Violation;
 import dev.skew.world.fault.FaultCommand;
@@ -19,6 +21,15 @@ class TimelineWriterTest {
 
   private static final NodeId STORE = new NodeId(0, "store-0");
   private static final NodeId PEER = new NodeId(1, "store-1");
+
+  private static final String STORES =
+      """
+      name: stores
+      duration: 1s
+      topology:
+        nodes:
+          - { role: store, count: 3 }
+      """;
 
   private final TimelineWriter timeline = new TimelineWriter();
 
@@ -46,12 +57,17 @@ class TimelineWriterTest {
     FaultCommand command =
         FaultGrammar.parse("chaos node crash --nodes 1").steps().get(0).command();
 
-    for (int i = 0; i < 300; i++) {
-      timeline.onTraceEvent(i, new StoreEvent.PeerJudged(STORE, PEER, true));
-      timeline.onTraceEvent(i, new FaultEvent.Injected("e", command, List.of(PEER)));
-      timeline.onTraceEvent(i, new FaultEvent.Refused("e", command, "no " + i));
+    try (LiveRun run = new LiveRun(STORES)) {
+      Trace trace = run.cluster().trace();
+      timeline.listenTo(trace);
+      run.cluster().deployment("store").narrate(timeline);
+      for (int i = 0; i < 300; i++) {
+        trace.record(new StoreEvent.PeerJudged(STORE, PEER, true));
+        trace.record(new FaultEvent.Injected("e", command, List.of(PEER)));
+        trace.record(new FaultEvent.Refused("e", command, "no " + i));
+      }
+      trace.record(new StoreEvent.PeerJudged(STORE, PEER, false));
     }
-    timeline.onTraceEvent(300, new StoreEvent.PeerJudged(STORE, PEER, false));
 
     List<String> texts = timeline.entries(END).stream().map(TimelineEntry::text).toList();
     assertThat(texts).filteredOn(text -> text.startsWith("chaos node crash")).hasSize(300);
