@@ -1,5 +1,7 @@
 package dev.skew.rehearse.maturity;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.simulation.Report.Verdict;
 import dev.skew.world.fault.spi.FaultClass;
@@ -43,7 +45,12 @@ public record PastRun(
    * @param detection what people have earned by finding it; null where nobody was asked to
    * @param alerts the names of those that fired while it was to be seen
    */
-  public record Met(List<FaultClass> classes, @Nullable Medal detection, List<String> alerts) {
+  public record Met(
+      @JsonSerialize(contentConverter = StoredFaultClass.ToName.class)
+          @JsonDeserialize(contentConverter = StoredFaultClass.FromName.class)
+          List<FaultClass> classes,
+      @Nullable Medal detection,
+      List<String> alerts) {
 
     public Met {
       classes = List.copyOf(classes);
