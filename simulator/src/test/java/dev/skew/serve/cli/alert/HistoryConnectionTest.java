@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class HistoryConnectionTest {
-  @TempDir Path directory;
+  @TempDir private Path directory = Path.of("");
 
   @Test
   void takesCredentialsFromFilesBeforeTheEnvironment() throws Exception {
