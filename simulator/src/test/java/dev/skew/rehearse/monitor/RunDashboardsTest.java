@@ -2,8 +2,6 @@ package dev.skew.rehearse.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.dashboard.Dashboards;
@@ -14,6 +12,8 @@ import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

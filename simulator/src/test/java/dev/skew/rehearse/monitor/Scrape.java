@@ -1,11 +1,5 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.Plays;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -13,6 +7,12 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.Plays;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

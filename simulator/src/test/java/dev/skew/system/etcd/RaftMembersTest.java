@@ -7,8 +7,8 @@ import static dev.skew.rehearse.simulation.Plays.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package dev.skew.serve.cli.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.TuneFixture;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.TuneFixture;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;

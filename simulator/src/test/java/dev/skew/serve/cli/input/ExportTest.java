@@ -2,9 +2,9 @@ package dev.skew.serve.cli.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.Terminal;
 import dev.skew.oracle.RealTools;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.skew.serve.cli.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.Terminal;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -11,6 +10,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import java.io.IOException;
 import java.nio.file.Files;

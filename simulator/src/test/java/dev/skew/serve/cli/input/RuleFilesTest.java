@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.skew.serve.cli.Terminal;
 import dev.skew.kernel.Seed;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.RuleFile;
@@ -13,6 +12,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;

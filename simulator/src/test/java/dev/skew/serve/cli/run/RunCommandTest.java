@@ -2,10 +2,10 @@ package dev.skew.serve.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.FakeWorld;
-import dev.skew.serve.cli.Terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.serve.cli.FakeWorld;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;

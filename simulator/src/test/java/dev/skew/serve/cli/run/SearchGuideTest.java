@@ -2,8 +2,8 @@ package dev.skew.serve.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.Terminal;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.skew.serve.cli.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.skew.serve.cli.Terminal;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;
