@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Runs the scenario or recording to its end, or to --at; now() returns that time. SHOW"
           + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS"
-          + "  lists the replicas."
+          + " lists the replicas."
     })
 public final class SqlCommand implements Callable<Integer> {
 
