@@ -11,15 +11,7 @@ import dev.skew.observe.template.TemplateSample;
 import java.util.List;
 
 /** Queries whose answer is a vector, or a number that becomes one. */
-final class Queries {
-
-  private final PromqlEngine engine;
-  private final SeriesSource source;
-
-  Queries(PromqlEngine engine, SeriesSource source) {
-    this.engine = engine;
-    this.source = source;
-  }
+record Queries(PromqlEngine engine, SeriesSource source) {
 
   /**
    * The samples of a rule's expression.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Reads receivers. A missing address or credential is a note and not an error, because teams often
  * add those at deployment and routing does not depend on them.
  */
-final class ReceiverReader {
+record ReceiverReader(Map<String, YamlValue> global, List<Problem> notes) {
 
   private static final String SEND_RESOLVED = "send_resolved";
   private static final String[] KEYS =
@@ -23,14 +23,6 @@ final class ReceiverReader {
               Stream.of("name", "labels"),
               Stream.of(IntegrationType.values()).map(IntegrationType::key))
           .toArray(String[]::new);
-
-  private final Map<String, YamlValue> global;
-  private final List<Problem> notes;
-
-  ReceiverReader(Map<String, YamlValue> global, List<Problem> notes) {
-    this.global = global;
-    this.notes = notes;
-  }
 
   Map<String, Receiver> read(List<YamlValue> items) {
     Map<String, Receiver> receivers = new LinkedHashMap<>();

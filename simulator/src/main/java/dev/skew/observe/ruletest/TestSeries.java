@@ -11,15 +11,9 @@ import dev.skew.observe.telemetry.Series;
  * sample would be in two windows for Prometheus 2 and in one for Prometheus 3; in life there is
  * none.
  */
-final class TestSeries {
+record TestSeries(ScrapedRun run) {
 
   private static final double MICROS = 1e6;
-
-  private final ScrapedRun run;
-
-  TestSeries(ScrapedRun run) {
-    this.run = run;
-  }
 
   /** Between two values; every other one is left out. */
   long intervalMillis() {

@@ -11,17 +11,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Statements that are MySQL's and no SQL, answered with the names that MySQL 8.0 gives. */
-final class CatalogStatements {
+record CatalogStatements(List<Table> tables) {
 
   private static final Pattern SHOW_TABLES = statement("show\\s+(full\\s+)?tables");
   private static final Pattern DESCRIBE =
       statement("(?:describe|desc|show\\s+columns\\s+from)\\s+[\"`]?(\\w+)[\"`]?");
-
-  private final List<Table> tables;
-
-  CatalogStatements(List<Table> tables) {
-    this.tables = tables;
-  }
 
   private static Pattern statement(String regex) {
     return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);

@@ -10,13 +10,7 @@ import java.util.List;
  * Finds conditions on groups that no group can meet: within a group everything by which it is
  * grouped has one value, so that {@code COUNT(DISTINCT ...)} of it is 1, or 0 for NULL.
  */
-final class GroupCheck {
-
-  private final String query;
-
-  GroupCheck(String query) {
-    this.query = query;
-  }
+record GroupCheck(String query) {
 
   /** A sentence for each such condition. */
   List<String> hints(QueryTree tree) {

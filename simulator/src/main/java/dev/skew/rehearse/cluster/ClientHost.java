@@ -102,11 +102,6 @@ public final class ClientHost implements Endpoint {
     }
 
     @Override
-    public void send(NodeId to, ClientRequest request) {
-      throw new AssertionError("a request needs its invocation");
-    }
-
-    @Override
     public void send(NodeId to, ClientRequest request, Invocation invocation) {
       network.send(
           self,

@@ -57,10 +57,6 @@ public final class WriteGate {
   public ClientPort before(
       ClientPort out, String target, EventQueue queue, Supplier<EventTarget> client) {
     return new ClientPort() {
-      @Override
-      public void send(NodeId to, ClientRequest request) {
-        out.send(to, request);
-      }
 
       @Override
       public void send(NodeId to, ClientRequest request, Invocation invocation) {

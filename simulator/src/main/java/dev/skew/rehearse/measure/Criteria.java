@@ -12,7 +12,7 @@ import java.util.Map;
  * Judges the five success criteria of a chaos experiment: no permanent data loss, conflicts that
  * resolve themselves, degradation instead of failure, automatic recovery, a complete audit trail.
  */
-public final class Criteria {
+final class Criteria {
 
   /** The least share of conflicts that must go away by themselves. */
   static final double CONFLICTS_RESOLVED = 0.99;
@@ -28,7 +28,7 @@ public final class Criteria {
    * @param isFinal whether the run got to its end, where alone a loss can be called permanent
    * @param unjudged acknowledged writes of which nobody can say what became of them
    */
-  public record Loss(boolean isFinal, long acknowledged, long lost, long unjudged) {
+  record Loss(boolean isFinal, long acknowledged, long lost, long unjudged) {
 
     static Loss of(Verdicts verdicts, boolean isFinal) {
       return new Loss(

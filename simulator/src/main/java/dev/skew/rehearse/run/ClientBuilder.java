@@ -28,7 +28,7 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Puts a scenario's workloads on its client addresses, in equal parts. */
-public final class ClientBuilder {
+final class ClientBuilder {
 
   private final Scenario scenario;
   private final Seed seed;

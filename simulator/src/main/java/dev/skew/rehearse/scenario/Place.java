@@ -40,10 +40,6 @@ public final class Place {
     return new Place(problems, later, path + "[" + index + "]");
   }
 
-  String path() {
-    return path;
-  }
-
   void problem(Node node, String message) {
     problem(node, 0, message);
   }

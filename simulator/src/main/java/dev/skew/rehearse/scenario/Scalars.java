@@ -3,6 +3,7 @@ package dev.skew.rehearse.scenario;
 import dev.skew.kernel.text.Nodes;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.version.Version;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,6 +16,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
 public final class Scalars {
 
   static final Pattern NAME = Pattern.compile("^[a-z][a-z0-9-]{0,62}$");
+
+  private static final Pattern DIGITS = Pattern.compile("-?[0-9]{1,18}");
+  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}(\\.[0-9]{1,18})?");
 
   public static final Shape<Boolean> BOOLEAN = new BooleanShape();
 
@@ -110,11 +114,11 @@ public final class Scalars {
   }
 
   public static Shape<Integer> count(int min, int max) {
-    return new CountShape(min, max);
+    return new NumberShape<>("integer", "an", DIGITS, min, max, BigDecimal::intValue);
   }
 
   public static Shape<Double> number(double min, double max) {
-    return new NumberShape(min, max);
+    return new NumberShape<>("number", "a", DECIMAL, min, max, BigDecimal::doubleValue);
   }
 
   /** Text of up to so many characters. */
@@ -246,97 +250,48 @@ public final class Scalars {
     }
   }
 
-  /** A whole number. */
-  private record CountShape(int min, int max) implements Shape<Integer> {
-
-    private static final Pattern DIGITS = Pattern.compile("-?[0-9]{1,18}");
+  /** A number in a range; {@code kind} is its type in JSON Schema. */
+  private record NumberShape<N extends Number>(
+      String kind, String article, Pattern syntax, N min, N max, Function<BigDecimal, N> convert)
+      implements Shape<N> {
 
     @Override
-    public @Nullable Integer read(Node node, Place place, @Nullable Integer base) {
-      boolean whole = Nodes.isNumber(node) && DIGITS.matcher(Nodes.text(node)).matches();
-      if (!whole) {
+    public @Nullable N read(Node node, Place place, @Nullable N base) {
+      if (!Nodes.isNumber(node) || !syntax.matcher(Nodes.text(node)).matches()) {
         place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
         return null;
       }
-      long value = Long.parseLong(Nodes.text(node));
-      if (value < min || value > max) {
-        place.problem(node, "must be between %d and %d, got %d".formatted(min, max, value));
-        return null;
-      }
-      return (int) value;
-    }
-
-    @Override
-    public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = new LinkedHashMap<>();
-      schema.put("type", "integer");
-      schema.put("minimum", min);
-      schema.put("maximum", max);
-      return schema;
-    }
-
-    @Override
-    public String type() {
-      return "integer " + min + ".." + max;
-    }
-
-    @Override
-    public String description() {
-      return "an integer from %d to %d".formatted(min, max);
-    }
-
-    @Override
-    public String write(Integer value) {
-      return value.toString();
-    }
-  }
-
-  /** A number. */
-  private record NumberShape(double min, double max) implements Shape<Double> {
-
-    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}(\\.[0-9]{1,18})?");
-
-    @Override
-    public @Nullable Double read(Node node, Place place, @Nullable Double base) {
-      boolean decimal = Nodes.isNumber(node) && DECIMAL.matcher(Nodes.text(node)).matches();
-      if (!decimal) {
-        place.problem(node, "must be " + description() + ", got " + Nodes.kind(node));
-        return null;
-      }
-      double value = Double.parseDouble(Nodes.text(node));
-      if (!(value >= min && value <= max)) {
+      BigDecimal value = new BigDecimal(Nodes.text(node));
+      if (value.doubleValue() < min.doubleValue() || value.doubleValue() > max.doubleValue()) {
         place.problem(
             node,
             "must be between %s and %s, got %s"
-                .formatted(
-                    Quantities.number(min), Quantities.number(max), Quantities.number(value)));
+                .formatted(write(min), write(max), value.stripTrailingZeros().toPlainString()));
         return null;
       }
-      return value;
+      return convert.apply(value);
     }
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-      Map<String, Object> schema = new LinkedHashMap<>();
-      schema.put("type", "number");
-      schema.put("minimum", min);
+      Map<String, Object> schema = Shapes.keywords("type", kind, "minimum", min);
       schema.put("maximum", max);
       return schema;
     }
 
     @Override
     public String type() {
-      return "number " + interval(min, max, Quantities::number);
+      return kind + " " + interval(min, max, this::write);
     }
 
     @Override
     public String description() {
-      return "a number from " + Quantities.number(min) + " to " + Quantities.number(max);
+      return article + " " + kind + " from " + range(min, max, this::write);
     }
 
     @Override
-    public String write(Double value) {
-      return Quantities.number(value);
+    public String write(N value) {
+      return Quantities.number(value.doubleValue());
     }
   }
 

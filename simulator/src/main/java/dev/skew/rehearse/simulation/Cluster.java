@@ -320,7 +320,7 @@ public final class Cluster {
 
   /** What the clients of one kind of store asked and were told. */
   public History history(String target) {
-    return histories.computeIfAbsent(target, t -> new History(0));
+    return histories.computeIfAbsent(target, t -> new History());
   }
 
   /** Reports every completed operation of every workload. */

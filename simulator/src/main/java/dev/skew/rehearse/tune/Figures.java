@@ -25,11 +25,6 @@ public final class Figures {
         : String.format(Locale.ROOT, "%d:%02d", whole / 60, whole % 60);
   }
 
-  /** A share without its interval. */
-  public static String percent(double share) {
-    return Double.isNaN(share) ? "-" : String.format(Locale.ROOT, "%.0f %%", share * 100);
-  }
-
   /** As {@code 98 % [93, 100]}. */
   public static String share(Interval share) {
     return Double.isNaN(share.value())

@@ -15,23 +15,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The consensus group as an outsider sees it who sees everything. */
-public final class ConsensusGroup implements EtcdObservation, HealthCheck {
+final class ConsensusGroup implements EtcdObservation, HealthCheck {
 
   private final List<NodeId> members;
   private final Cluster cluster;
 
-  public ConsensusGroup(List<NodeId> members, Cluster cluster) {
+  ConsensusGroup(List<NodeId> members, Cluster cluster) {
     this.members = List.copyOf(members);
     this.cluster = cluster;
   }
 
   /** The member's server, or null while it is down. */
-  public @Nullable EtcdServer server(NodeId node) {
+  @Nullable EtcdServer server(NodeId node) {
     return cluster.process(node) instanceof EtcdServer server ? server : null;
   }
 
   /** Of the members that claim to lead, the one of the highest term. */
-  public Optional<NodeId> leader() {
+  Optional<NodeId> leader() {
     return leaderAmong(member -> true);
   }
 
@@ -109,7 +109,7 @@ public final class ConsensusGroup implements EtcdObservation, HealthCheck {
   }
 
   /** The raft state of a member that is up. */
-  public RaftState state(NodeId node) {
+  RaftState state(NodeId node) {
     EtcdServer server = server(node);
     if (server == null) {
       throw new IllegalArgumentException(node + " is down");

@@ -11,14 +11,14 @@ import dev.skew.world.raft.Role;
 import dev.skew.world.topology.NodeId;
 
 /** Measures of who led, and of what logs held. */
-public final class ConsensusMeters {
+final class ConsensusMeters {
 
   private static final double NANOS = 1e-9;
 
   private ConsensusMeters() {}
 
   /** Most claimants at one time. */
-  public static Meter leadersAtOnce(LeadershipWatch watch) {
+  static Meter leadersAtOnce(LeadershipWatch watch) {
     return watch.new Follower() {
       private int most;
 
@@ -34,12 +34,12 @@ public final class ConsensusMeters {
     };
   }
 
-  public static Meter leaders(LeadershipWatch watch) {
+  static Meter leaders(LeadershipWatch watch) {
     return atNanos -> watch.count();
   }
 
   /** Time with more than one claimant, summed up, in seconds. */
-  public static Meter splitBrainTime(LeadershipWatch watch) {
+  static Meter splitBrainTime(LeadershipWatch watch) {
     return watch.new Follower() {
       private long sinceNanos = -1;
       private long totalNanos;
@@ -62,7 +62,7 @@ public final class ConsensusMeters {
   }
 
   /** Longest time without a claimant, in seconds. */
-  public static Meter leaderlessTime(LeadershipWatch watch) {
+  static Meter leaderlessTime(LeadershipWatch watch) {
     return watch.new Follower() {
       private long sinceNanos = -1;
       private long longestNanos;
@@ -86,7 +86,7 @@ public final class ConsensusMeters {
   }
 
   /** Elections won; the first of a run is not a change. */
-  public static Meter leaderChanges() {
+  static Meter leaderChanges() {
     return new Meter.OfRecords(EtcdLogged.class) {
       private long won;
       private boolean sawFirst;
@@ -114,7 +114,7 @@ public final class ConsensusMeters {
   }
 
   /** The longest suffix of a log that the committed log contradicts, as far as samples saw it. */
-  public static Meter forkLength(ConsensusGroup view) {
+  static Meter forkLength(ConsensusGroup view) {
     return new Meter() {
       private long longest;
 

@@ -25,7 +25,7 @@ import java.util.Map;
  * The metrics page of an etcd member (etcd 3.4 and 3.5). Peers go by their ids; labels that etcd
  * spells with a capital letter have one. As in etcd, a failure that never happened has no series.
  */
-public final class EtcdExporter implements Exporter {
+final class EtcdExporter implements Exporter {
 
   static final Metric HAS_LEADER =
       Metric.gauge("etcd_server_has_leader", "Whether the member has a leader (1) or not (0).");

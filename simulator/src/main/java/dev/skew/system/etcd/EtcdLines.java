@@ -11,18 +11,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What members of the consensus group write; levels are those of etcd 3.4. */
-public final class EtcdLines {
+final class EtcdLines {
 
   private static final String ETCD = "etcd";
 
   private EtcdLines() {}
 
-  public static LogLine of(EtcdLogged event) {
+  static LogLine of(EtcdLogged event) {
     RaftNotice notice = event.notice();
     return new LogLine(event.node(), level(notice), ETCD, message(notice), event);
   }
 
-  public static Optional<LogLine> of(VoteEvent event) {
+  static Optional<LogLine> of(VoteEvent event) {
     if (event instanceof VoteEvent.Accused accused) {
       DoubleVote proof = accused.proof();
       String message =

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** The keys of a consensus group, each kept by every member. */
-public record EtcdStoreView(ConsensusGroup view) implements StoreView {
+record EtcdStoreView(ConsensusGroup view) implements StoreView {
 
   @Override
   public Collection<String> keys() {

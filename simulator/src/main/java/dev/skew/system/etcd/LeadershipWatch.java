@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** Follows from the trace who holds itself for the leader. */
-public final class LeadershipWatch implements TraceListener {
+final class LeadershipWatch implements TraceListener {
 
   private final TreeSet<NodeId> claimants = new TreeSet<>();
 
-  public void listenTo(Trace trace) {
+  void listenTo(Trace trace) {
     trace.listen(this, List.of(EtcdLogged.class, MachineChanged.class));
   }
 

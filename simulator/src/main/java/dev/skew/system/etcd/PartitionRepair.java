@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * What operators do to a consensus group that has come apart: make one partition the cluster, bring
  * back what the other had written, and take its members in again.
  */
-public final class PartitionRepair {
+final class PartitionRepair {
 
   /** To copy a data directory and start the process: seconds where it is small. */
   private static final long RESTORE_NANOS = 2 * SimTime.SECOND;
@@ -41,7 +41,7 @@ public final class PartitionRepair {
   private final OperatorConsole console;
   private int clusters;
 
-  public PartitionRepair(Cluster cluster, ConsensusGroup group) {
+  PartitionRepair(Cluster cluster, ConsensusGroup group) {
     this.cluster = cluster;
     this.group = group;
     this.console = cluster.console();
@@ -107,7 +107,7 @@ public final class PartitionRepair {
     return Optional.empty();
   }
 
-  public void promote(List<NodeId> nodes, boolean isForced, Answer answer) {
+  void promote(List<NodeId> nodes, boolean isForced, Answer answer) {
     if (isForced) {
       stop(nodes);
       later(() -> startNewCluster(nodes, answer));

@@ -14,7 +14,7 @@ import java.util.List;
  * Follows which consensus nodes can reach a majority of the group, themselves included, both ways.
  * Only partitions and dead processes count; a slow or lossy link still reaches.
  */
-public final class SidesWatch implements TraceListener {
+final class SidesWatch implements TraceListener {
 
   private static final long NEVER = -1;
 
@@ -23,7 +23,7 @@ public final class SidesWatch implements TraceListener {
   private final long[] minoritySinceNanos;
   private final long[] majoritySinceNanos;
 
-  public SidesWatch(Cluster cluster, List<NodeId> group) {
+  SidesWatch(Cluster cluster, List<NodeId> group) {
     this.cluster = cluster;
     this.group = group;
     this.minoritySinceNanos = new long[cluster.members().size()];
@@ -31,7 +31,7 @@ public final class SidesWatch implements TraceListener {
     Arrays.fill(minoritySinceNanos, NEVER);
   }
 
-  public void listenTo(Trace trace) {
+  void listenTo(Trace trace) {
     trace.listen(
         this,
         List.of(
@@ -41,13 +41,13 @@ public final class SidesWatch implements TraceListener {
   }
 
   /** Whether a node could not reach a majority at any time since {@code sinceNanos}. */
-  public boolean wasInMinoritySince(NodeId node, long sinceNanos) {
+  boolean wasInMinoritySince(NodeId node, long sinceNanos) {
     long since = minoritySinceNanos[node.index()];
     return since != NEVER && since <= sinceNanos;
   }
 
   /** Whether a node could reach a majority all the time since {@code sinceNanos}. */
-  public boolean wasInMajoritySince(NodeId node, long sinceNanos) {
+  boolean wasInMajoritySince(NodeId node, long sinceNanos) {
     return minoritySinceNanos[node.index()] == NEVER
         && majoritySinceNanos[node.index()] <= sinceNanos;
   }

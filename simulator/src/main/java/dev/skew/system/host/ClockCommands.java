@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** {@code date -s}, {@code ntpdate} and {@code systemctl} on the time daemon. */
-public final class ClockCommands {
+final class ClockCommands {
 
   private static final Pattern RELATIVE =
       Pattern.compile(
@@ -22,7 +22,7 @@ public final class ClockCommands {
   private ClockCommands() {}
 
   /** {@code date -s '+30 seconds'}, as GNU date reads relative items. */
-  public static List<Fault> date(Words words) {
+  static List<Fault> date(Words words) {
     String form = "expected a relative time such as date -s '+30 seconds'";
     if (!words.skip("-s") && !words.skip("--set") && !isJoined(words)) {
       throw new IllegalArgumentException(form);
@@ -58,7 +58,7 @@ public final class ClockCommands {
   }
 
   /** {@code ntpdate -b pool.ntp.org}; without {@code -b} a small offset would be slewed. */
-  public static List<Fault> ntpdate(Words words) {
+  static List<Fault> ntpdate(Words words) {
     boolean steps = false;
     boolean named = false;
     while (words.hasNext()) {
@@ -81,7 +81,7 @@ public final class ClockCommands {
   }
 
   /** {@code systemctl stop|start|restart ntp}. */
-  public static List<Fault> systemctl(Words words) {
+  static List<Fault> systemctl(Words words) {
     String form = "expected stop, start or restart of ntp or chronyd, as in systemctl restart ntp";
     if (!words.hasNext()) {
       throw new IllegalArgumentException(form);

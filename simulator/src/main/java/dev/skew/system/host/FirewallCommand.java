@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code iptables -A INPUT -m statistic --mode random --probability 0.1 -j DROP} and its kin. */
-public final class FirewallCommand {
+final class FirewallCommand {
 
   private static final String FORM =
       "usage: iptables -A INPUT|OUTPUT [-s|-d NODES] [-m statistic --mode"
@@ -29,7 +29,7 @@ public final class FirewallCommand {
     this.words = words;
   }
 
-  public static List<Fault> parse(Words words) {
+  static List<Fault> parse(Words words) {
     if (words.skip("-F") || words.skip("--flush")) {
       if (words.hasNext()) {
         throw new IllegalArgumentException(FORM);

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The fault grammar understands such lines; here they get their machine, and the answer that the
  * real tool gives.
  */
-public record HostCommands(Hosts hosts) {
+record HostCommands(Hosts hosts) {
 
   /** {@code date}, and {@code date -s}. */
-  public Turn date(Call call) {
+  Turn date(Call call) {
     List<String> words = call.words().stream().filter(each -> !each.matches("-u|--utc")).toList();
     long nowNanos = hosts.premises().dateNanos(call.host());
     if (words.isEmpty()) {
@@ -40,7 +40,7 @@ public record HostCommands(Hosts hosts) {
   }
 
   /** {@code ntpdate -b}: says by how much it has moved the clock. */
-  public Turn ntpdate(Call call) {
+  Turn ntpdate(Call call) {
     NodeId host = call.host();
     long offNanos = host == null ? 0 : offNanos(host);
     return change(
@@ -62,7 +62,7 @@ public record HostCommands(Hosts hosts) {
   }
 
   /** Those that say nothing when they have done it: {@code tc}, {@code iptables}. */
-  public Turn silently(Call call) {
+  Turn silently(Call call) {
     return change(call, () -> "");
   }
 

@@ -11,14 +11,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** What a machine, its time daemon and its supervisor log. */
-public final class HostLines {
+final class HostLines {
 
   /** Of programs that say nothing about themselves but that they run. */
   private static final String SERVER = "server";
 
   private HostLines() {}
 
-  public static Optional<LogLine> of(TraceEvent event) {
+  static Optional<LogLine> of(TraceEvent event) {
     if (event instanceof ClockStepped stepped) {
       return Optional.of(ofMachine(stepped));
     }

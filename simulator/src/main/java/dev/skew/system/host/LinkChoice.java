@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Which links a network fault of chosen nodes works on. */
-public final class LinkChoice {
+final class LinkChoice {
 
   private LinkChoice() {}
 
-  public static Links of(NetworkFault fault, List<NodeId> chosen, Choices choices) {
+  static Links of(NetworkFault fault, List<NodeId> chosen, Choices choices) {
     List<NodeId> peers = peers(fault, chosen, choices);
     if (peers.isEmpty()) {
       throw new SelectionRefusedException(Refusal.NO_PEERS.with());

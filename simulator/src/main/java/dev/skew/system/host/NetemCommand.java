@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * {@code tc qdisc add dev eth0 root netem ...}: what a node sends through its interface, in the
  * options of tc-netem(8).
  */
-public final class NetemCommand {
+final class NetemCommand {
 
   private static final String FORM =
       "usage: tc qdisc add dev eth0 root netem with any of delay TIME [JITTER"
@@ -48,7 +48,7 @@ public final class NetemCommand {
     this.words = words;
   }
 
-  public static List<Fault> parse(Words words) {
+  static List<Fault> parse(Words words) {
     if (!words.skip("qdisc") || !words.hasNext()) {
       throw new IllegalArgumentException(FORM);
     }

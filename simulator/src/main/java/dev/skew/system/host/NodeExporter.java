@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * time server, which answers it while the machine's own time daemon is stopped. Where a machine has
  * no time server its series are missing.
  */
-public final class NodeExporter implements Exporter {
+final class NodeExporter implements Exporter {
 
   static final Metric TIME =
       Metric.gauge(

@@ -22,7 +22,7 @@ import java.util.stream.DoubleStream;
 /**
  * {@code ping}, as iputils prints it: one echo request a second, which a machine's kernel answers.
  */
-public record Ping(Hosts hosts) {
+record Ping(Hosts hosts) {
 
   private static final int REQUESTS = 3;
   private static final int MOST = 60;
@@ -30,7 +30,7 @@ public record Ping(Hosts hosts) {
   /** From the bastion, whose own network is sound. */
   private static final long NEAR_NANOS = 400_000;
 
-  public Turn run(Call call) {
+  Turn run(Call call) {
     try {
       Flags flags = Flags.read(call.words(), Set.of("c", "i"), Set.of("n", "4"));
       String name = flags.word(0);

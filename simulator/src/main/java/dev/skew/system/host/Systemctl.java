@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code systemctl} on a machine: its time daemon, and its server. */
-public record Systemctl(Hosts hosts, HostCommands changes) implements Tool {
+record Systemctl(Hosts hosts, HostCommands changes) implements Tool {
 
   private static final List<String> TIME_DAEMONS =
       List.of("ntp", "ntpd", "ntpsec", "chrony", "chronyd", "systemd-timesyncd");

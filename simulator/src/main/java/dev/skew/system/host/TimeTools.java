@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** {@code ntpq} and {@code chronyc}: how a machine's own time daemon sees the world. */
-public record TimeTools(Hosts hosts) {
+record TimeTools(Hosts hosts) {
 
   private static final String NTPQ_HEAD =
       "     remote           refid      st t when poll reach   delay   offset  jitter\n"
@@ -27,7 +27,7 @@ public record TimeTools(Hosts hosts) {
           + "\n";
 
   /** {@code ntpq -p}. */
-  public Turn ntpq(Call call) {
+  Turn ntpq(Call call) {
     if (call.host() == null) {
       return HostCommands.onAMachine(call);
     }
@@ -75,7 +75,7 @@ public record TimeTools(Hosts hosts) {
   }
 
   /** {@code chronyc tracking} and {@code chronyc sources}. */
-  public Turn chronyc(Call call) {
+  Turn chronyc(Call call) {
     if (call.host() == null) {
       return HostCommands.onAMachine(call);
     }

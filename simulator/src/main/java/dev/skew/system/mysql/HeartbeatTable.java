@@ -12,9 +12,9 @@ import java.util.Optional;
  * there; a replica would have the newest row where it has all that its source has and is connected
  * with it, and else one as old as what it executed last.
  */
-public record HeartbeatTable(Cluster cluster, ReplicationObservation servers) {
+record HeartbeatTable(Cluster cluster, ReplicationObservation servers) {
 
-  public Optional<Heartbeat> read(MysqlNode node) {
+  Optional<Heartbeat> read(MysqlNode node) {
     NodeId source = node.source().orElse(null);
     if (source == null) {
       return Optional.of(row(node.self(), wallNanos(node.self())));

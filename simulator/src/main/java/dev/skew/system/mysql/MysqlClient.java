@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@code mysql -e QUERY}: there is one place to ask. Of the replicas' own states a server has but
  * its own, so that {@code -h} or the machine where it is typed chooses one.
  */
-public record MysqlClient(Hosts hosts, Queries queries) implements Tool {
+record MysqlClient(Hosts hosts, Queries queries) implements Tool {
 
   private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1"); // never iterated
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
  * stops, and it reads 0 while the connection is cut and nobody has noticed. The heartbeat table
  * shows both.
  */
-public final class MysqlExporter implements Exporter {
+final class MysqlExporter implements Exporter {
 
   static final Metric UP = Metric.gauge("mysql_up", "Whether the MySQL server is up.");
   static final Metric READ_ONLY =

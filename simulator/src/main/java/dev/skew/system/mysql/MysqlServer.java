@@ -18,7 +18,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /** A MySQL server at work: carries out what its {@link MysqlNode} asks for. */
-public final class MysqlServer implements NodeProcess {
+final class MysqlServer implements NodeProcess {
 
   private final NodeContext context;
   private final MysqlNode node;

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A MySQL server's installation: its disk, and how much of the binary log is on it. */
-public final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
+final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
 
   private final WalDisk<Long> disk;
   private final MysqlNode first;

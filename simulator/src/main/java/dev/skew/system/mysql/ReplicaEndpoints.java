@@ -17,14 +17,14 @@ import java.util.Optional;
  * mysql_replication_hostgroups}). Where two take writes, the proxy prefers one of its own region,
  * then the one that was promoted last: nobody has told it that the other is no longer meant.
  */
-public final class ReplicaEndpoints implements Endpoints {
+final class ReplicaEndpoints implements Endpoints {
 
   private final Topology.Node client;
   private final Cluster cluster;
   private final ReplicationObservation servers;
   private final Map<NodeId, Region> regions = new HashMap<>(); // never iterated
 
-  public ReplicaEndpoints(Topology.Node client, Cluster cluster, ReplicationObservation servers) {
+  ReplicaEndpoints(Topology.Node client, Cluster cluster, ReplicationObservation servers) {
     this.client = client;
     this.cluster = cluster;
     this.servers = servers;

@@ -7,11 +7,11 @@ import dev.skew.world.replica.SqlError;
 import java.util.Optional;
 
 /** What MySQL servers write to their error log; transactions are in the binary log. */
-public final class ReplicaLines {
+final class ReplicaLines {
 
   private ReplicaLines() {}
 
-  public static Optional<LogLine> of(ReplicaEvent event) {
+  static Optional<LogLine> of(ReplicaEvent event) {
     if (event instanceof ReplicaEvent.ThreadStarted started) {
       return info(event, "replica " + started.thread().label() + " thread started");
     }

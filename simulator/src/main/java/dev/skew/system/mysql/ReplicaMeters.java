@@ -16,12 +16,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Measures of asynchronous replicas: how far behind, by whose word, and how they differ. */
-public record ReplicaMeters(
-    ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
+record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
 
   private static final double NANOS = 1e-9;
 
-  public @Nullable Meter of(Measure measure) {
+  @Nullable Meter of(Measure measure) {
     return switch (measure) {
       case REPLICA_LAG_MAX -> sampled(1, (node, at) -> replication.lagNanos(node, at));
       case REPLICA_LAG_P99 -> sampled(0.99, (node, at) -> replication.lagNanos(node, at));

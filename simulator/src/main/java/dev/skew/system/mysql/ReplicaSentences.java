@@ -8,15 +8,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Says in a line each what a person should read of replication. */
-public final class ReplicaSentences {
+final class ReplicaSentences {
 
   /** A line and how it is to be taken. */
-  public record Line(Level level, String text) {}
+  record Line(Level level, String text) {}
 
   private ReplicaSentences() {}
 
   /** The line for an event; empty for what comes thousandfold. */
-  public static Optional<Line> of(ReplicaEvent event) {
+  static Optional<Line> of(ReplicaEvent event) {
     String node = event.node().name();
     if (event instanceof ReplicaEvent.ThreadStopped stopped) {
       return Optional.of(stopped(node, stopped.thread(), stopped.error()));

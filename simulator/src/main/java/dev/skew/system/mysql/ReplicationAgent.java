@@ -59,7 +59,7 @@ final class ReplicationAgent implements TableAgent {
   /**
    * @param machines by node index
    */
-  public ReplicationAgent(List<Machine> machines) {
+  ReplicationAgent(List<Machine> machines) {
     this.machines = machines;
   }
 

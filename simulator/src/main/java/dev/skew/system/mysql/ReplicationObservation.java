@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * was promoted last, or told to take writes after that: what it holds is what there is, whoever
  * else takes writes.
  */
-public final class ReplicationObservation implements StoreView, HealthCheck, TraceListener {
+final class ReplicationObservation implements StoreView, HealthCheck, TraceListener {
 
   /** A replica that is further behind does not keep up. */
   private static final long LATE_SECONDS = 5;
@@ -62,17 +62,17 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
    *
    * @param members at least one; the first is the primary
    */
-  public ReplicationObservation(List<NodeId> members, Cluster cluster) {
+  ReplicationObservation(List<NodeId> members, Cluster cluster) {
     this.members = List.copyOf(members);
     this.cluster = cluster;
     this.primary = members.get(0);
   }
 
-  public void listenTo(Trace trace) {
+  void listenTo(Trace trace) {
     trace.listen(this, List.of(ReplicaEvent.class));
   }
 
-  public List<NodeId> members() {
+  List<NodeId> members() {
     return members;
   }
 
@@ -82,12 +82,12 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
   }
 
   /** The server's state, or null while it is down. */
-  public @Nullable MysqlNode node(NodeId node) {
+  @Nullable MysqlNode node(NodeId node) {
     return cluster.process(node) instanceof MysqlServer server ? server.node() : null;
   }
 
   /** Servers that are up and replicate from another. */
-  public List<NodeId> replicas() {
+  List<NodeId> replicas() {
     List<NodeId> replicas = new ArrayList<>();
     for (NodeId member : members) {
       MysqlNode node = node(member);
@@ -192,7 +192,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
   }
 
   /** Whether a server has what the primary lacks, or other rows after the same transactions. */
-  public boolean isDiverged(MysqlNode node) {
+  boolean isDiverged(MysqlNode node) {
     MysqlNode source = node(primary);
     if (source == null) {
       return false;
@@ -233,7 +233,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
   }
 
   /** Whether enough was committed since the last compaction to pay for another. */
-  public boolean isCompactionDue() {
+  boolean isCompactionDue() {
     return commits.size() >= compactAtSize;
   }
 
@@ -243,7 +243,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
    * @param servers all of them, including those that are down or removed
    * @param keep transactions that each binary log keeps in any case
    */
-  public void compact(List<MysqlNode> servers, int keep) {
+  void compact(List<MysqlNode> servers, int keep) {
     if (servers.stream().anyMatch(MysqlNode::isRebuilding)) {
       return; // a copy in flight may be older than what any server has now
     }

@@ -10,7 +10,7 @@ import dev.skew.rehearse.scenario.Values;
 import java.time.Duration;
 
 /** The fields of {@code replication}. */
-public final class ReplicationTable {
+final class ReplicationTable {
 
   private static final Shape<Duration> TIMER =
       Scalars.duration(Duration.ofMillis(1), Duration.ofDays(1));
@@ -28,7 +28,7 @@ public final class ReplicationTable {
           ReplicationSettings::netTimeout,
           "Idle time before a replica reconnects (replica_net_timeout).");
 
-  public static final ObjectShape<ReplicationSettings> REPLICATION =
+  static final ObjectShape<ReplicationSettings> REPLICATION =
       ObjectShape.of(
               "replication",
               ReplicationSettings.DEFAULT,

@@ -33,6 +33,11 @@ final class ServiceControl {
     return changed;
   }
 
+  private static ServiceGraph onTrouble(
+      ServiceGraph graph, String name, UnaryOperator<Trouble> change) {
+    return onServices(graph, name, service -> service.withTrouble(change.apply(service.trouble())));
+  }
+
   private static ServiceGraph onEdges(
       ServiceGraph graph, String name, UnaryOperator<EdgeSettings> change) {
     ServiceGraph changed = graph;
@@ -45,45 +50,35 @@ final class ServiceControl {
   }
 
   static ServiceGraph slow(ServiceGraph graph, ServiceFault.Slow fault) {
-    return onServices(
+    return onTrouble(
         graph,
         fault.service(),
-        service -> {
-          Trouble had = service.trouble();
-          return service.withTrouble(
-              new Trouble(
-                  had.slowness() * fault.factor(),
-                  had.failShare(),
-                  had.failsAs(),
-                  had.extraPerSecond()));
-        });
+        had ->
+            new Trouble(
+                had.slowness() * fault.factor(),
+                had.failShare(),
+                had.failsAs(),
+                had.extraPerSecond()));
   }
 
   static ServiceGraph fail(ServiceGraph graph, ServiceFault.Fail fault) {
     Status as = fault.as() == ServiceFault.FailureKind.INVALID ? Status.INVALID : Status.ERROR;
-    return onServices(
+    return onTrouble(
         graph,
         fault.service(),
-        service -> {
-          Trouble had = service.trouble();
-          return service.withTrouble(
-              new Trouble(had.slowness(), fault.share(), as, had.extraPerSecond()));
-        });
+        had -> new Trouble(had.slowness(), fault.share(), as, had.extraPerSecond()));
   }
 
   static ServiceGraph overload(ServiceGraph graph, ServiceFault.Overload fault) {
-    return onServices(
+    return onTrouble(
         graph,
         fault.service(),
-        service -> {
-          Trouble had = service.trouble();
-          return service.withTrouble(
-              new Trouble(
-                  had.slowness(),
-                  had.failShare(),
-                  had.failsAs(),
-                  had.extraPerSecond() + fault.perSecond()));
-        });
+        had ->
+            new Trouble(
+                had.slowness(),
+                had.failShare(),
+                had.failsAs(),
+                had.extraPerSecond() + fault.perSecond()));
   }
 
   static ServiceGraph breaker(ServiceGraph graph, ServiceFault.Breaker act) {

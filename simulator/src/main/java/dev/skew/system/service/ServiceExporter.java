@@ -21,7 +21,7 @@ import java.util.Map;
  * An instance of a service: its server as OpenTelemetry names it, its calls as Envoy counts them
  * and its breakers as resilience4j does through Micrometer.
  */
-public final class ServiceExporter implements Exporter {
+final class ServiceExporter implements Exporter {
 
   static final Metric SERVER_DURATION =
       Metric.histogram(

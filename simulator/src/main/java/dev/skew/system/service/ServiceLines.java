@@ -6,11 +6,11 @@ import dev.skew.world.service.ServiceEvent;
 import java.util.Optional;
 
 /** What services write: calls that fail or are tried again; those that go well are metrics. */
-public final class ServiceLines {
+final class ServiceLines {
 
   private ServiceLines() {}
 
-  public static Optional<LogLine> of(ServiceEvent event) {
+  static Optional<LogLine> of(ServiceEvent event) {
     if (event instanceof ServiceEvent.AttemptSent sent) {
       String from = sent.edge().from();
       String what = "retrying request to " + sent.edge().to() + ", attempt " + sent.attempt();

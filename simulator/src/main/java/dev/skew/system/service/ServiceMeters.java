@@ -27,8 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Measures of services: what their users get, and what it costs. */
-public record ServiceMeters(
-    ServiceObservation services, int exactSamples, Supplier<LongPredicate> scope) {
+record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<LongPredicate> scope) {
 
   private static final String OK = Status.OK.label();
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The services as an outsider sees them who sees everything. */
-public final class ServiceObservation {
+final class ServiceObservation {
 
   private final ServiceGraph graph;
   private final Cluster cluster;
@@ -18,13 +18,13 @@ public final class ServiceObservation {
   /**
    * @param graph as the scenario has it, whatever is done to it later
    */
-  public ServiceObservation(ServiceGraph graph, Cluster cluster) {
+  ServiceObservation(ServiceGraph graph, Cluster cluster) {
     this.graph = graph;
     this.cluster = cluster;
     graph.instancesOf(graph.entry()).forEach(node -> entries.set(node.index()));
   }
 
-  public ServiceGraph graph() {
+  ServiceGraph graph() {
     return graph;
   }
 
@@ -34,7 +34,7 @@ public final class ServiceObservation {
   }
 
   /** Whether users ask this node. */
-  public boolean isEntry(NodeId node) {
+  boolean isEntry(NodeId node) {
     return entries.get(node.index());
   }
 

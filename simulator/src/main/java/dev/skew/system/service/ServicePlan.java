@@ -23,12 +23,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** A scenario's words for services, as their instances take them. */
-public final class ServicePlan {
+final class ServicePlan {
 
   private ServicePlan() {}
 
   /** The graph of a scenario whose topology has instances of services. */
-  public static ServiceGraph graph(Scenario scenario) {
+  static ServiceGraph graph(Scenario scenario) {
     CallGraph graph = scenario.machinery().services();
     Map<String, List<NodeId>> instances = new LinkedHashMap<>();
     graph.serviceNames().forEach(name -> instances.put(name, new ArrayList<>()));

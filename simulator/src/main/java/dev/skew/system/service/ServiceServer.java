@@ -15,7 +15,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /** An instance of a service at work: carries out what its {@link ServiceNode} asks for. */
-public final class ServiceServer implements NodeProcess {
+final class ServiceServer implements NodeProcess {
 
   private static final int ROW_BYTES = 200;
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An instance's installation: its configuration, and what it has on disk. */
-public final class ServiceSoftware implements ServerSoftware {
+final class ServiceSoftware implements ServerSoftware {
 
   private final NodeId self;
   private final Seed seed;

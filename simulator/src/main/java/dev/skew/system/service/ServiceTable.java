@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The fields of {@code services}. */
-public final class ServiceTable {
+final class ServiceTable {
 
   private static final int MAX_SERVICES = 100;
   private static final Shape<Duration> TIME =
@@ -163,7 +163,7 @@ public final class ServiceTable {
           .check(ServiceTable::checkEdges, SERVICES, EDGES)
           .make(ServiceTable::parts);
 
-  public static final Shape<CallGraph> GRAPH = new MappedShape<>(PARTS, ServiceTable::graph);
+  static final Shape<CallGraph> GRAPH = new MappedShape<>(PARTS, ServiceTable::graph);
 
   /** The services of a shop; every second request is an order, which goes to the database too. */
   static final CallGraph STANDARD_GRAPH = graph(TEMPLATE);

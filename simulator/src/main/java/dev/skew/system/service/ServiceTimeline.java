@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What a person should read of what services put on record, of repeated things the first. */
-public final class ServiceTimeline {
+final class ServiceTimeline {
 
   /** Of these alone there may be something to say. */
-  public static final List<Class<? extends TraceEvent>> SUBJECTS =
+  static final List<Class<? extends TraceEvent>> SUBJECTS =
       List.of(
           ServiceEvent.BreakerChanged.class,
           ServiceEvent.CallRefused.class,
@@ -20,7 +20,7 @@ public final class ServiceTimeline {
 
   private final Set<String> said = new HashSet<>();
 
-  public Optional<String> of(ServiceEvent event) {
+  Optional<String> of(ServiceEvent event) {
     if (event instanceof ServiceEvent.BreakerChanged changed) {
       return Optional.of(
           changed.node()

@@ -14,13 +14,13 @@ import dev.skew.world.workload.Invocation;
 import java.util.Optional;
 
 /** Counts what the versions of a store's writes say against what caused what. */
-public final class CausalityMeter extends Meter.OfOperationsAndRecords {
+final class CausalityMeter extends Meter.OfOperationsAndRecords {
 
   private final StoreObservation store;
   private final Issue issue;
   private final CausalityInspector inspector = new CausalityInspector();
 
-  public CausalityMeter(StoreObservation store, Issue issue) {
+  CausalityMeter(StoreObservation store, Issue issue) {
     super(StoreEvent.WriteVersioned.class);
     this.store = store;
     this.issue = issue;

@@ -116,12 +116,12 @@ public final class ConflictTable implements Table, TableAgent {
     }
   }
 
-  public void onQueued(ConflictQueued queued) {
+  void onQueued(ConflictQueued queued) {
     openOf(queued.key()).forEach(conflict -> conflict.ticket = queued.ticket());
   }
 
   /** Whatever clashed under a key and was not settled before is settled now. */
-  public void onMerged(long atNanos, ConflictMerged merged) {
+  void onMerged(long atNanos, ConflictMerged merged) {
     for (Conflict conflict : openOf(merged.key())) {
       conflict.resolvedNanos = clocks.rightNanos(atNanos);
       conflict.resolvedBy = merged.by();

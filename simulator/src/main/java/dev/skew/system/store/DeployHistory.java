@@ -13,7 +13,7 @@ import java.util.Optional;
  * What deploys want of nodes and what they replace: what a rollback brings back, on the last
  * deploy's nodes and on no others.
  */
-public final class DeployHistory {
+final class DeployHistory {
 
   private final Map<NodeId, Version> before = new HashMap<>(); // never iterated
   private final Map<NodeId, Revision> underWay = new HashMap<>(); // in no order that matters

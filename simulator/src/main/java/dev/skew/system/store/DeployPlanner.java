@@ -17,15 +17,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Makes plans of deploys from what nodes have installed, or says why there is none. */
-public record DeployPlanner(
-    FaultTargets targets, DeployTargets installations, DeployHistory history) {
+record DeployPlanner(FaultTargets targets, DeployTargets installations, DeployHistory history) {
 
   /**
    * Why a deploy is not begun; empty when it is.
    *
    * @param restarting what the deploy whose place it takes is restarting
    */
-  public Optional<Reason> refusal(DeployFault fault, List<NodeId> nodes, List<NodeId> restarting) {
+  Optional<Reason> refusal(DeployFault fault, List<NodeId> nodes, List<NodeId> restarting) {
     Optional<Reason> impossible = noRelease(fault).or(() -> noMix(fault, nodes, targets));
     if (impossible.isPresent()) {
       return impossible;
@@ -55,7 +54,7 @@ public record DeployPlanner(
    *
    * @param fresh the nodes that would get the new version
    */
-  public static Optional<Reason> noMix(DeployFault fault, List<NodeId> fresh, FaultScope scope) {
+  static Optional<Reason> noMix(DeployFault fault, List<NodeId> fresh, FaultScope scope) {
     int all = scope.withRole(StoreSystem.ROLE).size();
     if (fault.aim() != Whole.MIXED || fresh.size() < all) {
       return Optional.empty();

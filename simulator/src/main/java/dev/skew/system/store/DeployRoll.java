@@ -19,7 +19,7 @@ import java.util.Optional;
  * Carries a deploy out: restarts the nodes of one step, waits until they are up, waits for the
  * pace, looks whether all is well, and goes on with the next.
  */
-public final class DeployRoll {
+final class DeployRoll {
 
   /** For which a node is down between two processes. */
   private static final long DOWN_NANOS = SimTime.SECOND;
@@ -40,7 +40,7 @@ public final class DeployRoll {
   private List<NodeId> restarting = List.of();
   private boolean over;
 
-  public DeployRoll(EventQueue queue, DeployPlanner planner, ActiveFault<DeployFault> active) {
+  DeployRoll(EventQueue queue, DeployPlanner planner, ActiveFault<DeployFault> active) {
     this.queue = queue;
     this.targets = planner.targets();
     this.history = planner.history();
@@ -56,7 +56,7 @@ public final class DeployRoll {
    *
    * @param left by the deploy whose place it takes
    */
-  public void start(List<NodeId> left) {
+  void start(List<NodeId> left) {
     if (left.isEmpty()) {
       begin(0);
     } else {
@@ -66,12 +66,12 @@ public final class DeployRoll {
   }
 
   /** The nodes of the present step that are not known to be up again. */
-  public List<NodeId> restarting() {
+  List<NodeId> restarting() {
     return restarting;
   }
 
   /** Nothing more is restarted; what is down comes up. */
-  public void cancel() {
+  void cancel() {
     over = true;
     history.deployEnds(number);
   }

@@ -5,7 +5,7 @@ import dev.skew.world.version.Revision;
 import dev.skew.world.version.Version;
 
 /** What deploys are done to: the nodes of the quorum store, each with a version installed. */
-public interface DeployTargets {
+interface DeployTargets {
 
   /** The version that a node starts with next; the one that it runs, except while it restarts. */
   Version installed(NodeId node);

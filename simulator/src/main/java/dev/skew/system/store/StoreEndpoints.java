@@ -14,8 +14,7 @@ import java.util.Optional;
  * drivers register for STATUS_CHANGE events, native protocol v4 section 4.2.6): it asks nobody who
  * is in quarantine as far as that one knows.
  */
-public record StoreEndpoints(
-    NodeId client, Endpoints configured, Cluster cluster, StoreObservation store)
+record StoreEndpoints(NodeId client, Endpoints configured, Cluster cluster, StoreObservation store)
     implements Endpoints {
 
   @Override

@@ -15,7 +15,7 @@ import dev.skew.world.quorum.StoreCounters.Counter;
  * The quorum store as Cassandra's beans show it through jmx_exporter with the configuration that
  * comes with that ({@code example_configs/cassandra.yml}): lower case, no units, untyped.
  */
-public final class StoreExporter implements Exporter {
+final class StoreExporter implements Exporter {
 
   static final Metric REQUESTS =
       Metric.untyped(

@@ -11,11 +11,11 @@ import dev.skew.world.quorum.StoreEvent;
 import java.util.Optional;
 
 /** What nodes of the quorum store write; writes and waits have tables of their own. */
-public final class StoreLines {
+final class StoreLines {
 
   private StoreLines() {}
 
-  public static Optional<LogLine> of(TraceEvent event) {
+  static Optional<LogLine> of(TraceEvent event) {
     if (event instanceof VersionStarted started) {
       String message = "started version " + started.version() + ", previously " + started.former();
       return Optional.of(new LogLine(started.node(), Level.INFO, "server", message, event));

@@ -22,14 +22,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Measures of replicas that differ, of conflicts, of clocks. */
-public final class StoreMeters {
+final class StoreMeters {
 
   private static final double NANOS = 1e-9;
 
   private StoreMeters() {}
 
   /** Keys whose live replicas differ at this moment. */
-  public static int divergentKeys(StoreObservation store) {
+  static int divergentKeys(StoreObservation store) {
     int count = 0;
     for (String key : store.keys()) {
       count += isDivergent(store, key) ? 1 : 0;
@@ -37,7 +37,7 @@ public final class StoreMeters {
     return count;
   }
 
-  public static boolean isDivergent(StoreObservation store, String key) {
+  static boolean isDivergent(StoreObservation store, String key) {
     List<NodeId> owners = store.owners(key);
     for (int i = 1; i < owners.size(); i++) {
       if (store.rowHash(owners.get(i), key) != store.rowHash(owners.get(0), key)
@@ -49,12 +49,12 @@ public final class StoreMeters {
   }
 
   /** Keys with versions side by side that nobody has merged. */
-  public static int unresolved(StoreObservation store) {
+  static int unresolved(StoreObservation store) {
     return conflicts(store, OpenConflict::isManual);
   }
 
   /** Keys with versions side by side, whoever is to merge them. */
-  public static int backlog(StoreObservation store) {
+  static int backlog(StoreObservation store) {
     return conflicts(store, conflict -> true);
   }
 
@@ -71,7 +71,7 @@ public final class StoreMeters {
     return keys.size();
   }
 
-  public static boolean isMergedByPolicy(TraceEvent event) {
+  static boolean isMergedByPolicy(TraceEvent event) {
     return event instanceof StoreEvent.ConflictMerged merged && merged.by() == By.POLICY;
   }
 
@@ -87,7 +87,7 @@ public final class StoreMeters {
   }
 
   /** Conflicts left for an operator: each once, whichever nodes say so. */
-  public static Meter queued() {
+  static Meter queued() {
     return new Meter.OfRecords(StoreEvent.ConflictQueued.class) {
       private final TreeSet<String> tickets = new TreeSet<>();
 
@@ -106,7 +106,7 @@ public final class StoreMeters {
   }
 
   /** The share of the span's conflicts that went away without an operator. */
-  public static Meter resolved(StoreObservation store) {
+  static Meter resolved(StoreObservation store) {
     return new Meter.OfRecords(StoreEvent.ConflictDetected.class, StoreEvent.ConflictMerged.class) {
       private final Set<String> keys = new HashSet<>(); // only counted
       private long detected;
@@ -137,7 +137,7 @@ public final class StoreMeters {
   }
 
   /** A quantile of commit-wait, in seconds. */
-  public static Meter commitWait(double quantile, int exactSamples) {
+  static Meter commitWait(double quantile, int exactSamples) {
     return new Meter.OfRecords(StoreEvent.CommitWaited.class) {
       private final Quantiles waits = new Quantiles(exactSamples);
 
@@ -188,7 +188,7 @@ public final class StoreMeters {
   }
 
   /** Samples in which true time lay outside a node's interval. */
-  public static Meter uncertaintyBroken(StoreObservation store, ClusterClocks clocks) {
+  static Meter uncertaintyBroken(StoreObservation store, ClusterClocks clocks) {
     return new Meter() {
       private long broken;
 
@@ -212,7 +212,7 @@ public final class StoreMeters {
   }
 
   /** Times that a node's hybrid clock went back within a life. */
-  public static Meter logicalRegressions(StoreObservation store) {
+  static Meter logicalRegressions(StoreObservation store) {
     return new Meter() {
       private final Map<NodeId, StoreNode> lives = new TreeMap<>();
       private final Map<NodeId, HybridTimestamp> last = new TreeMap<>();

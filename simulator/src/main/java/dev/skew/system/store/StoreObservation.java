@@ -18,23 +18,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The quorum store as an outsider sees it who sees everything. */
-public final class StoreObservation implements StoreView {
+final class StoreObservation implements StoreView {
 
   private final List<NodeId> members;
   private final Cluster cluster;
   private final StorePlan plan;
 
-  public StoreObservation(List<NodeId> members, Cluster cluster, StorePlan plan) {
+  StoreObservation(List<NodeId> members, Cluster cluster, StorePlan plan) {
     this.members = List.copyOf(members);
     this.cluster = cluster;
     this.plan = plan;
   }
 
-  public List<NodeId> members() {
+  List<NodeId> members() {
     return members;
   }
 
-  public List<KeyspaceSettings> keyspaces() {
+  List<KeyspaceSettings> keyspaces() {
     return plan.settings().keyspaces();
   }
 
@@ -43,12 +43,12 @@ public final class StoreObservation implements StoreView {
   }
 
   /** The name of a key's keyspace. */
-  public String keyspaceOf(String key) {
+  String keyspaceOf(String key) {
     return plan.settings().keyspaceFor(key).name();
   }
 
   /** The node's state, or null while it is down. */
-  public @Nullable StoreNode node(NodeId node) {
+  @Nullable StoreNode node(NodeId node) {
     return cluster.process(node) instanceof StoreServer server ? server.node() : null;
   }
 
@@ -84,7 +84,7 @@ public final class StoreObservation implements StoreView {
   }
 
   /** Whether the newest decree that any of the members knows keeps a node in quarantine. */
-  public boolean isQuarantined(NodeId id) {
+  boolean isQuarantined(NodeId id) {
     return isQuarantined(id, members);
   }
 

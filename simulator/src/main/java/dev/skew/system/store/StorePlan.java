@@ -12,13 +12,12 @@ import dev.skew.world.version.Releases;
 import java.util.List;
 
 /** A scenario's store as its nodes take it: settings, and who keeps which key. */
-public record StorePlan(StoreSettings settings, HashRing ring) {
+record StorePlan(StoreSettings settings, HashRing ring) {
 
   /**
    * @param members at least one
    */
-  public static StorePlan of(
-      dev.skew.rehearse.scenario.StoreSettings scenario, List<NodeId> members) {
+  static StorePlan of(dev.skew.rehearse.scenario.StoreSettings scenario, List<NodeId> members) {
     var repair = scenario.repair();
     StoreSettings.Detection detection = StoreSettings.Detection.DEFAULT;
     StoreSettings settings =

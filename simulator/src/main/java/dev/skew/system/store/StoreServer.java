@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A node of the quorum store at work: carries out what its {@link StoreNode} asks for. */
-public final class StoreServer implements NodeProcess {
+final class StoreServer implements NodeProcess {
 
   /** From the end of a process that adopts another version to the start of the next. */
   private static final long RESTART_NANOS = SimTime.SECOND;

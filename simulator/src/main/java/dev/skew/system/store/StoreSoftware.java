@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A store node's installation: its disk, and what of the node's state is on it. */
-public final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
+final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
 
   private final WalDisk<Long> disk;
   private StoreNode node;

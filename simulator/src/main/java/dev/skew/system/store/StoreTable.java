@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The fields of {@code store}. */
-public final class StoreTable {
+final class StoreTable {
 
   private static final Shape<Duration> TIMER =
       Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
@@ -172,7 +172,7 @@ public final class StoreTable {
           StoreSettings::uncertainty,
           "Clock error bounds assumed by commit-wait.");
 
-  public static final ObjectShape<StoreSettings> STORE =
+  static final ObjectShape<StoreSettings> STORE =
       ObjectShape.of("store", StoreSettings.DEFAULT, "Quorum store settings.")
           .with(
               KEYSPACES,

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * Measures of the vector clocks of nodes: of each, what it knows of every node's events, as the
  * rows that it holds tell.
  */
-public final class VectorClockMeters {
+final class VectorClockMeters {
 
   /** By how much an entry may grow in a second: what the playbook's inspector calls a jump. */
   static final long JUMP = 1_000;
@@ -21,7 +21,7 @@ public final class VectorClockMeters {
   private VectorClockMeters() {}
 
   /** Most events of a node that another one lacks, of the keys that it keeps. */
-  public static Meter gaps(StoreObservation store) {
+  static Meter gaps(StoreObservation store) {
     return new Meter() {
       private long widest;
 
@@ -51,7 +51,7 @@ public final class VectorClockMeters {
   }
 
   /** Times that an entry grew by more than {@link #JUMP} from one second to the next. */
-  public static Meter jumps(StoreObservation store) {
+  static Meter jumps(StoreObservation store) {
     return new Meter() {
       private final Map<NodeId, VectorClock> before = new TreeMap<>();
       private long jumps;

@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** Measures of which versions run beside each other. */
-public final class VersionMeters {
+final class VersionMeters {
 
   private VersionMeters() {}
 
   /** How many versions running stores have. */
-  public static int versions(StoreObservation store) {
+  static int versions(StoreObservation store) {
     TreeSet<Version> versions = new TreeSet<>();
     for (NodeId member : store.members()) {
       store.version(member).ifPresent(versions::add);
@@ -30,7 +30,7 @@ public final class VersionMeters {
   }
 
   /** From the last deploy on until all are up with one version, in seconds; infinite until then. */
-  public static Meter convergenceTime(StoreObservation store) {
+  static Meter convergenceTime(StoreObservation store) {
     return new Meter.OfRecords(FaultEvent.Injected.class, MachineChanged.class) {
       private static final long NOT_YET = -1;
 
@@ -62,7 +62,7 @@ public final class VersionMeters {
   }
 
   /** What the nodes count, looked at each second: what one counts in its last second is missed. */
-  public static Meter needlessRows(StoreObservation store) {
+  static Meter needlessRows(StoreObservation store) {
     return new Meter() {
       private final Map<NodeId, StoreCounters> lives = new HashMap<>(); // never iterated
       private final Map<NodeId, Long> last = new HashMap<>(); // never iterated
@@ -101,7 +101,7 @@ public final class VersionMeters {
   }
 
   /** Time with more than one version, summed up, in seconds. */
-  public static Meter mismatchTime(StoreObservation store) {
+  static Meter mismatchTime(StoreObservation store) {
     return new Meter.OfRecords(MachineChanged.class) {
       private boolean mismatched;
       private long sinceNanos;

@@ -6,7 +6,7 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 
 /** A node's process has started with another version than the one before it. */
-public record VersionStarted(NodeId node, Version former, Version version) implements TraceEvent {
+record VersionStarted(NodeId node, Version former, Version version) implements TraceEvent {
 
   @Override
   public String kind() {

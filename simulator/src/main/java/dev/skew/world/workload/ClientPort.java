@@ -6,12 +6,8 @@ import dev.skew.world.topology.NodeId;
 /** A client's way out to the network. */
 public interface ClientPort {
 
-  void send(NodeId to, ClientRequest request);
-
   /** Sends an attempt of an operation; what it is about may travel along. */
-  default void send(NodeId to, ClientRequest request, Invocation invocation) {
-    send(to, request);
-  }
+  void send(NodeId to, ClientRequest request, Invocation invocation);
 
   /** Closes a request that the client has given up. */
   default void cancel(NodeId to, long requestId) {}

@@ -16,7 +16,7 @@ final class Script {
 
   static final long STEP_NANOS = 1_000_000;
 
-  private final History history = new History(0);
+  private final History history = new History();
   private final List<Violation> violations = new ArrayList<>();
   private final CheckSuite suite;
   private NodeId node = new NodeId(0, "n0");

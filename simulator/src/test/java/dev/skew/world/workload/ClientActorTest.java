@@ -28,7 +28,7 @@ class ClientActorTest {
   private final VirtualActorSystem actors =
       VirtualActorSystem.create(queue, new Trace(queue), "clients");
   private final List<ClientRequest> sent = new ArrayList<>();
-  private final History history = new History(100);
+  private final History history = new History();
   private final ActorRef<ClientActor.Command> client =
       actors.spawn(ClientActor.create(setup(), actors), "client-0");
 
@@ -94,7 +94,7 @@ class ClientActorTest {
         new Seed(42),
         queue,
         history,
-        (to, request) -> sent.add(request),
+        (to, request, invocation) -> sent.add(request),
         Endpoints.of(List.of(NODE)),
         new ClientCounters());
   }

@@ -169,7 +169,7 @@ class ClientDriverTest {
     rig.driver().start();
     rig.runFor(120 * MILLI);
 
-    History.Entry first = rig.completions.get(0);
+    LoadRig.Entry first = rig.completions.get(0);
     assertThat(first.completion().outcome()).isEqualTo(Outcome.UNKNOWN);
     assertThat(first.completion().atNanos()).isEqualTo(50 * MILLI);
     assertThat(first.completion().error()).isEqualTo(Completion.TIMED_OUT);

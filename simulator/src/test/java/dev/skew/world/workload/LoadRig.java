@@ -39,8 +39,11 @@ final class LoadRig implements HistoryObserver {
   static final long SECOND = 1_000_000_000L;
 
   final List<Invocation> invocations = new ArrayList<>();
-  final List<History.Entry> completions = new ArrayList<>();
-  final List<History.Entry> late = new ArrayList<>();
+
+  record Entry(Invocation invocation, Completion completion) {}
+
+  final List<Entry> completions = new ArrayList<>();
+  final List<Entry> late = new ArrayList<>();
   final List<String> retries = new ArrayList<>();
   int mostUnderWay;
 
@@ -60,7 +63,7 @@ final class LoadRig implements HistoryObserver {
 
   LoadRig(WorkloadProfile profile, Store store) {
     this.store = store;
-    History history = new History(100);
+    History history = new History();
     history.observe(this);
     NodeId node = new NodeId(0, "n0");
     this.driver =
@@ -71,7 +74,7 @@ final class LoadRig implements HistoryObserver {
                 new Seed(42),
                 new EventQueue(),
                 history,
-                (to, request) -> send(request),
+                (to, request, invocation) -> send(request),
                 Endpoints.of(List.of(node)),
                 new ClientCounters()),
             timers);
@@ -120,13 +123,13 @@ final class LoadRig implements HistoryObserver {
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    completions.add(new History.Entry(invocation, completion));
+    completions.add(new Entry(invocation, completion));
     underWay--;
   }
 
   @Override
   public void onLateAnswer(Invocation invocation, Completion completion) {
-    late.add(new History.Entry(invocation, completion));
+    late.add(new Entry(invocation, completion));
   }
 
   private void send(ClientRequest request) {

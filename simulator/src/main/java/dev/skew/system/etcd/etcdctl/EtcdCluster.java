@@ -28,7 +28,7 @@ public record EtcdCluster(Hosts hosts) {
   private static final int CALL_SPREAD_NANOS = 3_000_000;
 
   /** A member's server, if it runs. */
-  public Optional<EtcdServer> server(NodeId node) {
+  Optional<EtcdServer> server(NodeId node) {
     Machine machine = hosts.machine(node);
     return machine.handle() != null && machine.handle().process() instanceof EtcdServer server
         ? Optional.of(server)

@@ -196,10 +196,6 @@ public final class EtcdServer implements NodeProcess {
     return store;
   }
 
-  Lessor lessor() {
-    return lessor;
-  }
-
   /** What the process has counted since its start. */
   public EtcdCounters counters() {
     return counters;
@@ -213,11 +209,6 @@ public final class EtcdServer implements NodeProcess {
   /** What the keys take up on disk. */
   public long storeBytes() {
     return EtcdImage.sizeBytes(store);
-  }
-
-  /** Which cluster it belongs to: 0, or that which operators started from its data. */
-  public int cluster() {
-    return cluster;
   }
 
   /** Index of the last entry applied to the store. */
