@@ -1,6 +1,5 @@
 package dev.skew.serve.report;
 
-import com.samskivert.mustache.Mustache;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.simulation.Criterion;
