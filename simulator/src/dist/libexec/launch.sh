@@ -93,6 +93,11 @@ launch() {
   shift 3
   choose_jvm_options "$@"
   if [ -n "${SKEW_CLASSPATH:-}" ]; then
+    rest=$SKEW_CLASSPATH:
+    while [ -n "$rest" ]; do
+      entry=${rest%%:*} rest=${rest#*:}
+      [ -e "${entry%\*}" ] || fail "SKEW_CLASSPATH: no such file or directory: $entry"
+    done
     set -- -cp "$jar:$SKEW_CLASSPATH" dev.skew.serve.cli.Main "$@"
   else
     set -- -jar "$jar" "$@"

@@ -1,5 +1,6 @@
 package example.lock;
 
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
@@ -64,6 +65,11 @@ public final class LockSystem implements SimulatedSystem {
   @Override
   public List<FaultType<?>> faults() {
     return List.of(StallExpiry.TYPE);
+  }
+
+  @Override
+  public List<Labels> exportedSeries() {
+    return List.of(Labels.of(Labels.NAME, "lock_leases"));
   }
 
   @Override

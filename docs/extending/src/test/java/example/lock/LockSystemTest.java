@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.rehearse.drill.DrillWatch;
 import dev.skew.rehearse.drill.HiddenFault;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScenarioSchema;
@@ -93,6 +99,17 @@ class LockSystemTest {
     assertThat(ScenarioSchema.json()).contains("\"locks\"", "\"lock\"", "\"overdue-leases\"");
     assertThat(ScenarioSchema.reference())
         .contains("`chaos lock stall-expiry`", "`lease`", "`lease-expired`");
+  }
+
+  @Test
+  void rulesOnItsMetricCanBeExercised() throws Exception {
+    String text =
+        "groups: [{name: g, rules: [{alert: A, expr: 'lock_leases{job=\"lock\"} > 15'}]}]";
+    List<RuleGroup> groups = RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT).groups();
+
+    SelectorCoverage coverage = ReferenceSeries.coverage(groups, MonitoringProfile.DEFAULT);
+
+    assertThat(coverage.of((Rule.Alerting) groups.get(0).rules().get(0)).isTestable()).isTrue();
   }
 
   @Test

@@ -15,6 +15,8 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.simulation.SystemFactory;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +83,7 @@ public final class ReferenceSeries {
   static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> isWanted) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
     Map<String, List<Labels>> stored = new TreeMap<>();
-    for (DiscoveredTarget target : DiscoveredTarget.of(SCENARIO.topology())) {
+    for (DiscoveredTarget target : targets()) {
       List<Labels> series = stored.computeIfAbsent(target.job().label(), job -> new ArrayList<>());
       target
           .resolveIfValid(profile)
@@ -112,9 +114,25 @@ public final class ReferenceSeries {
     return stored;
   }
 
+  /** Those of the reference cluster, and one for each added system. */
+  private static List<DiscoveredTarget> targets() {
+    List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO.topology()));
+    for (ScrapeJob job : ScrapeJob.all()) {
+      if (!EXPOSED.containsKey(job.label())) {
+        targets.add(
+            new DiscoveredTarget(job, job.label() + "-0", job.label(), "local", job.port()));
+      }
+    }
+    return targets;
+  }
+
   /** The series of a job, without target labels. */
   static List<Labels> exposed(ScrapeJob job) {
-    return EXPOSED.getOrDefault(job.label(), List.of());
+    List<Labels> series =
+        new ArrayList<>(EXPOSED.getOrDefault(job.label(), List.of(Labels.of(Labels.NAME, "up"))));
+    Plugins.named(SystemFactory.class, job.label())
+        .ifPresent(system -> series.addAll(system.exportedSeries()));
+    return series;
   }
 
   /** The cluster that exports the series. */

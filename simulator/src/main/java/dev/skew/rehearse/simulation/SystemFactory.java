@@ -16,6 +16,11 @@ public interface SystemFactory extends SystemSchema {
     return !scenario.topology().withRole(name()).isEmpty();
   }
 
+  /** For an added system, what a node can export, so that rules can be checked without a run. */
+  default List<Labels> exportedSeries() {
+    return List.of();
+  }
+
   /** The series that a node exports only after a failure, without target labels. */
   default List<Labels> failureSeries(Scenario scenario, String node) {
     return List.of();

@@ -55,6 +55,8 @@ final class Planner {
   void add(RuleBook book) {
     RuleInputs.Resolver resolver = new RuleInputs.Resolver(book.groups());
     SelectorCoverage everything = coverage(book, seriesByJob.keySet());
+    SelectorCoverage planned =
+        coverage(book, PlannedSystem.all().stream().map(PlannedSystem::job).distinct().toList());
     Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
     for (PlannedSystem system : PlannedSystem.all()) {
       bySystem.put(system, coverage(book, system.jobs()));
@@ -79,6 +81,9 @@ final class Planner {
                 names.get(i), Cause.NO_SERIES, coverage.reason(), unknownMetric(coverage)));
       } else if (inputs.excess().isPresent()) {
         untested.put(rule, new UntestedRule(names.get(i), Cause.TOO_LONG, inputs.excess().get()));
+      } else if (!planned.of(rule).isTestable()) {
+        String reason = "its system has no automatic plan; use a scenario that has it";
+        untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
       } else if (possible.isEmpty()) {
         untested.put(
             rule,

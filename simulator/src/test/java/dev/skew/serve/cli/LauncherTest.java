@@ -67,16 +67,35 @@ class LauncherTest {
     assertThat(checkout.resolve("asked")).doesNotExist();
   }
 
+  @Test
+  void extensionsFollowTheProgramOnTheClassPath() throws Exception {
+    program("java", "echo \"$@\"");
+    Files.createFile(checkout.resolve("my lock.jar"));
+
+    assertThat(start("my lock.jar:jdk/*"))
+        .endsWith("skew-simulator-1.jar:my lock.jar:jdk/* dev.skew.serve.cli.Main --version\n");
+  }
+
+  @Test
+  void aMissingExtensionIsNamed() throws Exception {
+    assertThat(start("jdk:nope.jar")).endsWith("no such file or directory: nope.jar\n");
+  }
+
   private void program(String name, String does) throws IOException {
     Path file = Files.writeString(programs.resolve(name), "#!/bin/sh\n" + does + "\n");
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
   private String start() throws IOException, InterruptedException {
+    return start("");
+  }
+
+  private String start(String classPath) throws IOException, InterruptedException {
     ProcessBuilder starting =
         new ProcessBuilder(List.of("sh", checkout.resolve("skew").toString(), "--version"))
             .directory(checkout.toFile())
             .redirectErrorStream(true);
+    starting.environment().put("SKEW_CLASSPATH", classPath);
     starting.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
     starting.environment().merge("PATH", programs + ":", (path, first) -> first + path);
     Process started = starting.start();
