@@ -5,6 +5,9 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.SearchEntry;
@@ -18,7 +21,12 @@ import java.util.function.Function;
  */
 final class FaultMenu {
 
-  private FaultMenu() {}
+  private final List<FaultKind> kinds = new ArrayList<>();
+  private final FaultScope scope;
+
+  private FaultMenu(FaultScope scope) {
+    this.scope = scope;
+  }
 
   /** The faults of each role in turn, then those that choose their own targets. */
   static List<FaultKind> of(Scenario scenario) {
@@ -28,20 +36,18 @@ final class FaultMenu {
             .filter(role -> !role.equals(Topology.CLIENT))
             .distinct()
             .toList();
-    List<FaultKind> kinds = new ArrayList<>();
+    FaultMenu menu = new FaultMenu(Names.of(scenario));
     for (String role : roles) {
       List<String> groups = groups(role, roles.size() == 1 ? "" : "/role:" + role);
-      add(
-          kinds,
+      menu.add(
           roles.size() == 1 ? "" : " of " + role,
           entry ->
               entry.targets() != null
                   ? List.of()
                   : groups.subList(0, groups.size() - (entry.needsPeers() ? 1 : 0)));
     }
-    FaultScope scope = Names.of(scenario);
-    add(kinds, "", entry -> entry.targets() == null ? List.of() : entry.targets().apply(scope));
-    return List.copyOf(kinds);
+    menu.add("", entry -> entry.targets() == null ? List.of() : entry.targets().apply(menu.scope));
+    return List.copyOf(menu.kinds);
   }
 
   private static List<String> groups(String role, String filter) {
@@ -54,18 +60,27 @@ final class FaultMenu {
     return groups;
   }
 
-  private static void add(
-      List<FaultKind> kinds, String suffix, Function<SearchEntry, List<String>> targetsOf) {
+  private void add(String suffix, Function<SearchEntry, List<String>> targetsOf) {
     for (FaultType<?> type : FaultTypes.all()) {
       for (SearchEntry entry : type.searchEntries()) {
-        List<String> targets = targetsOf.apply(entry);
         String command = (type.verb().call() + " " + entry.flags()).strip();
+        String prefix = command + " " + entry.strengths().get(0) + " " + entry.targetFlag() + " ";
+        List<String> targets = new ArrayList<>(targetsOf.apply(entry));
+        targets.removeIf(target -> !isFeasible(prefix + target));
         if (!targets.isEmpty()) {
           kinds.add(
               new FaultKind(
                   entry.name() + suffix, command, entry.strengths(), entry.targetFlag(), targets));
         }
       }
+    }
+  }
+
+  private boolean isFeasible(String line) {
+    try {
+      return Feasibility.refusals(FaultGrammar.parse(line), scope).isEmpty();
+    } catch (FaultSyntaxException e) {
+      throw new IllegalStateException("invalid search entry: " + line, e);
     }
   }
 }

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchTest {
 
@@ -58,7 +60,7 @@ class SearchTest {
 
   @Test
   void whatIsFoundFailsAgainAsAScenarioOfItsOwn() throws Exception {
-    SearchResult result = search(Crew.ALONE);
+    SearchResult result = search(SMALL, Crew.ALONE);
 
     assertThat(result.findings()).isNotEmpty();
     for (Finding each : result.findings()) {
@@ -70,15 +72,36 @@ class SearchTest {
       assertThat(each.faults()).hasSize(1);
       assertThat(report.verdict()).as(each.scenario()).isEqualTo(Report.Verdict.FAILED);
     }
-    assertThat(search(BACKWARDS)).isEqualTo(result);
+    assertThat(search(SMALL, BACKWARDS)).isEqualTo(result);
   }
 
-  private static SearchResult search(Crew crew)
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, 1, consensus",
+    "etcd, 2, consensus",
+    "mysql, 1, replicas",
+    "mysql, 2, replicas"
+  })
+  void aRoleTooSmallForAMinorityIsSearchedOnItsOtherTargets(String role, int count, String target)
+      throws Exception {
+    String text =
+        SMALL.replace("etcd, count: 3", role + ", count: " + count).replace("consensus", target);
+
+    SearchResult result = search(text, Crew.ALONE);
+
+    assertThat(result.runs()).isEqualTo(Soak.ENABLED ? 32 : 8);
+    assertThat(FaultMenu.of(ScenarioReader.read("small.yaml", text)))
+        .flatMap(FaultKind::targets)
+        .contains("all", "majority")
+        .doesNotContain("minority");
+  }
+
+  private static SearchResult search(String text, Crew crew)
       throws ScenarioException, BadFileException, NothingToSearchException {
     SearchRequest request =
         new SearchRequest(
             "small.yaml",
-            SMALL,
+            text,
             Set.of(PromiseKind.SERVICE_LEVEL),
             List.of(),
             "",
@@ -86,6 +109,6 @@ class SearchTest {
             Soak.ENABLED ? 32 : 8,
             1);
     return Search.run(
-        request, ScenarioReader.read("small.yaml", SMALL), new Simulation(), crew, soFar -> true);
+        request, ScenarioReader.read("small.yaml", text), new Simulation(), crew, soFar -> true);
   }
 }
