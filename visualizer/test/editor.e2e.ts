@@ -33,6 +33,24 @@ test("mistakes are explained where they are", async ({ open }) => {
   await picture(page, "editor-mistake-dark");
 });
 
+test("a fault command is completed across spaces", async ({ open }) => {
+  const page = await open("/editor");
+  await page.getByText("Preview").waitFor();
+  const editor = page.getByRole("textbox", { name: "Scenario" });
+
+  await editor.click();
+  await page.keyboard.press("Control+A");
+  await page.keyboard.press("Delete");
+  await page.keyboard.insertText("timeline:\n  - at: 1s\n    fault: ");
+  await page.keyboard.type("chaos node pa");
+  const option = page.getByRole("option", { name: "chaos node pause" });
+  await option.waitFor();
+  await picture(page, "editor-completion");
+  await option.click();
+
+  expect(await editor.innerText()).toMatch(/fault: chaos node pause\b/);
+});
+
 soakTest("a shipped scenario is a beginning", async ({ open }) => {
   const page = await open("/editor?from=incidents%2Fgithub-2018");
 
