@@ -1,13 +1,9 @@
 package dev.skew.rehearse.review;
 
 import com.samskivert.mustache.Mustache;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.skew.kernel.text.BundledText;
+import java.io.StringReader;
 import java.util.Map;
-import java.util.Objects;
 
 /** Renders HTML from Mustache templates, which escape all values. */
 public final class HtmlPage {
@@ -22,15 +18,11 @@ public final class HtmlPage {
 
   /** Renders a template. It and its partials are resources in the package of {@code owner}. */
   public static String render(Class<?> owner, String template, Object values) {
-    try (Reader source = open(owner, template)) {
-      return Mustache.compiler()
-          .withEscaper(HtmlPage::escaped)
-          .withLoader(partial -> open(owner, partial))
-          .compile(source)
-          .execute(values);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Mustache.compiler()
+        .withEscaper(HtmlPage::escaped)
+        .withLoader(partial -> new StringReader(BundledText.read(owner, partial)))
+        .compile(BundledText.read(owner, template))
+        .execute(values);
   }
 
   /** Text that means itself, in an element or in an attribute. */
@@ -39,10 +31,5 @@ public final class HtmlPage {
         .replace("<", "&lt;")
         .replace(">", "&gt;")
         .replace("\"", "&quot;");
-  }
-
-  private static Reader open(Class<?> owner, String file) {
-    return new InputStreamReader(
-        Objects.requireNonNull(owner.getResourceAsStream(file), file), StandardCharsets.UTF_8);
   }
 }
