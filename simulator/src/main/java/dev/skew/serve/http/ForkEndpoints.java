@@ -4,6 +4,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.POST;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -111,7 +112,7 @@ final class ForkEndpoints {
                 Bodies.json(
                     json -> {
                       json.writeArrayFieldStart("acts");
-                      for (Act act : Act.from(0, whole(request))) {
+                      for (Act act : Act.from(0, whole(request, call.sandbox().plan()))) {
                         json.writeStartObject();
                         json.writeStringField("name", act.name());
                         json.writeNumberField("at", JsonNumbers.seconds(act.atNanos()));
@@ -162,7 +163,7 @@ final class ForkEndpoints {
       return founder.found(like(plan, plan.omission()), pace, new Past(past, at, shared));
     }
     try {
-      Fork fork = Fork.of(whole(base.request()), at, with, without);
+      Fork fork = Fork.of(whole(base.request(), plan), at, with, without);
       Founder.Order other = like(plan, omission(plan.omission(), fork));
       Past past = new Past(fork.request().commands(), at, shared);
       if (Boolean.FALSE.equals(order.compare())) {
@@ -177,7 +178,7 @@ final class ForkEndpoints {
 
   private RunComparison compare(String sandbox, Fork fork, AlertingConfig alerting)
       throws ForkException {
-    Headway headway = new Headway(fork.base().scenario().duration().toNanos());
+    Headway headway = new Headway(fork.base().endNanos());
     comparing.put(sandbox, headway);
     try {
       return new ForkRunner(runner, alerting.rules(), blocking, alerting.routing())
@@ -202,9 +203,11 @@ final class ForkEndpoints {
   }
 
   /** To its end, not only as far as the sandbox has come. */
-  private static RunRequest whole(RunRequest request) {
-    return new RunRequest(
-        request.scenario(), request.seed(), request.commands(), OptionalLong.empty());
+  private static RunRequest whole(RunRequest request, Plan plan) {
+    RunRequest whole =
+        new RunRequest(
+            request.scenario(), request.seed(), request.commands(), OptionalLong.empty());
+    return plan.isDrill() ? Drills.request(whole) : whole;
   }
 
   private static TimedCommand command(Addition addition, long atNanos) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.serve.journal.PostgresServer;
 import dev.skew.serve.training.MemberDown;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,10 +88,26 @@ class CourseEndpointsTest {
   }
 
   @Test
-  void aSteppedDrillIsScoredAndItsResultOutlivesTheServerAndTheSandbox(@TempDir Path directory) {
+  void aResultOutlivesTheServerAndTheSandbox(@TempDir Path directory) {
+    playAndRestart(directory, "");
+  }
+
+  @Test
+  @Tag("soak")
+  void progressIsKeptInPostgresql(@TempDir Path directory, @TempDir Path database)
+      throws IOException, InterruptedException {
+    try (PostgresServer postgres = PostgresServer.in(database)) {
+      playAndRestart(
+          directory,
+          "journal { kind = postgresql, url = \"%s\", user = %s, password = %s }, "
+              .formatted(postgres.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD));
+    }
+  }
+
+  private static void playAndRestart(Path directory, String journal) {
     Map<String, String> order = Map.of("trainee", "Zoë K", "drill", DRILL.name(), "step", "15s");
     String id;
-    try (RunningServer first = open(directory, "")) {
+    try (RunningServer first = open(directory, journal)) {
       Played drill = Played.start(first, order);
       id = drill.id();
       assertThat(drill.type("wait").at("/notices/0/kind").asText()).isEqualTo("page");
@@ -102,7 +120,7 @@ class CourseEndpointsTest {
       assertThat(drill.get("/drill/reference").get("path").toString()).contains("claim ");
     }
 
-    try (RunningServer second = open(directory, "limits.sandboxes = 1")) {
+    try (RunningServer second = open(directory, journal + "limits.sandboxes = 1")) {
       JsonNode course = asTrainer(second, "/api/sandboxes/" + id + "/drill").get("course");
       assertThat(course.get("path").findValuesAsText("line")).startsWith("wait").endsWith("finish");
       assertThat(asTrainer(second, "/api/sandboxes/" + id).has("divergence")).isFalse();
@@ -117,6 +135,28 @@ class CourseEndpointsTest {
           .containsExactly(progress);
       assertDescribed("TraineeProgress", progress);
     }
+  }
+
+  @Test
+  void aDrillCanBeForkedPastTheDurationOfItsScenario() {
+    Played drill = Played.start(server, Map.of("drill", DRILL.name(), "step", "1s"));
+    drill.type("sleep 240");
+    Map<String, ?> order =
+        Map.of("at", "200s", "with", List.of(Map.of("command", "chaos writes freeze")));
+
+    JsonNode fork =
+        RunningServer.json(
+            server.ask(
+                "POST",
+                "/api/sandboxes/" + drill.id() + "/forks",
+                Bodies.text(order),
+                SERVER_TOKEN));
+
+    assertThat(fork.has("comparison")).as(fork.toString()).isTrue();
+    String branch = "/api/sandboxes/" + fork.get("id").asText();
+    Poll.until(() -> asTrainer(server, branch).path("virtualSeconds").asInt() == 200);
+    assertThat(asTrainer(server, branch).has("divergence")).isFalse();
+    assertThat(asTrainer(server, branch).get("state").asText()).isEqualTo("paused");
   }
 
   @Test

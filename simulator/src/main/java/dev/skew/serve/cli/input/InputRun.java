@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -81,6 +82,14 @@ public final class InputRun {
         new RunRequest(request.scenario(), request.seed(), request.commands(), untilNanos),
         newEndNanos == endNanos() ? expected : checkpointsUntil(newEndNanos),
         recording);
+  }
+
+  /** The same run up to the end of its scenario, or up to the time limit if it is a drill. */
+  public InputRun untilEnd() {
+    return until(
+        recording.filter(Recording::isDrill).isPresent()
+            ? OptionalLong.of(Drills.timeLimit(request.scenario()).toNanos())
+            : OptionalLong.empty());
   }
 
   /** A run has a checkpoint at each whole second, and one at its end that other runs lack. */

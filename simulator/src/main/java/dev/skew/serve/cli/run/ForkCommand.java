@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -126,7 +125,7 @@ public final class ForkCommand implements Callable<Integer> {
     source.requireNoModel();
     return RecordingFile.read(Path.of("the sandbox"), remote.open(console).text("/recording"))
         .open(services, console)
-        .until(OptionalLong.empty());
+        .untilEnd();
   }
 
   /** Has the other future go on beside the first one, for whoever wants to try more. */
