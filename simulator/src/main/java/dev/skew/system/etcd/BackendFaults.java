@@ -89,6 +89,7 @@ final class BackendFaults {
                           args -> new RunawayWriter(args.get(RATE))))
               .apply(BackendFaults::startWriter)
               .locatedAt(fault -> EtcdSystem.ROLE)
+              .byApplication()
               .drill(QUOTA, FaultClass.OVERLOAD),
           declared(
                   FaultType.of(GROUP, "watchers", Watchers.class)
@@ -99,6 +100,7 @@ final class BackendFaults {
                           "add clients that watch all keys",
                           args -> new Watchers(args.get(COUNT), args.get(READ_RATE))))
               .apply(BackendFaults::startWatchers)
+              .byApplication()
               .drill(FaultClass.OVERLOAD),
           declared(
                   FaultType.of(GROUP, "stop-clients", StopClients.class)

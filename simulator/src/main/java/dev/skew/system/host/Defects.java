@@ -7,6 +7,7 @@ import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.TimeSourceFault;
+import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.host.Defect;
 import dev.skew.world.host.HostFault;
 import dev.skew.world.host.Team;
@@ -32,7 +33,8 @@ final class Defects {
   private static final Pattern LEAK = words("memory|oom|rss|leak|descriptor|fds|open files|lsof");
   private static final Pattern SERVICE =
       words(
-          "latenc|slow|error|fail|5xx|50[0-9]|time.?out|timed out|rate\\b|traffic|load\\b|overload|request|p9[059]");
+          "latenc|slow|error|fail|5xx|50[0-9]|time.?out|timed out|rate\\b|traffic|load\\b|overload|request|p9[059]"
+              + "|retr|release|rollout|connection|processlist|lock|transaction|quota|nospace|watch");
 
   private Defects() {}
 
@@ -61,7 +63,8 @@ final class Defects {
         fault instanceof ServiceFault.Slow
             || fault instanceof ServiceFault.Fail
             || fault instanceof ServiceFault.Overload
-            || (fault instanceof Fault.Workload load && load.factor() > 1);
+            || (fault instanceof Fault.Workload load && load.factor() > 1)
+            || FaultTypes.of(fault).isByApplication();
     return when(isService, Defect.SERVICE)
         .or(() -> when(fault instanceof TimeSourceFault, Defect.TIME_SOURCE))
         .or(() -> when(fault instanceof TimeFault.Drift, Defect.CLOCK))
@@ -95,7 +98,7 @@ final class Defects {
       case DATACENTER ->
           "a failed ssh or ping, or measurements of the disk, CPU, interface or clock";
       case APPLICATION ->
-          "the latency, error rate, request rate, memory or open files of the server";
+          "the latency, errors, request rate, connections, locks, memory or open files of the server";
     };
   }
 

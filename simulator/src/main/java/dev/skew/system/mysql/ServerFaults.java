@@ -98,6 +98,7 @@ final class ServerFaults {
               .select(ServerFaults::select)
               .refuse(act -> refuse(act, ServerFaults::refuseLeak))
               .reconcile(ServerFaults::updateLeak)
+              .byApplication()
               .drill(CONNECTIONS),
           command("long-transaction", LongTransaction.class)
               .with(ROWS, LongTransaction::rowRatio)
@@ -108,6 +109,7 @@ final class ServerFaults {
               .refuse(act -> refuse(act, (node, view) -> refuseTransaction(act, node, view)))
               .apply(ServerFaults::beginTransaction)
               .undo(act -> order(act, new ServerOrder.EndTransaction()))
+              .byApplication()
               .drill(LOCKS)
               .search(
                   SearchEntry.onEachNode(

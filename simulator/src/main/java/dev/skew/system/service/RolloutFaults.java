@@ -84,6 +84,7 @@ final class RolloutFaults {
               .locatedAt(Release::service)
               .apply(RolloutFaults::release)
               .undo(RolloutFaults::updateVersion)
+              .byApplication()
               .drill(
                   FaultClass.SLOW_SERVICE,
                   FaultClass.VERSIONS,

@@ -37,6 +37,7 @@ public final class FaultType<F extends Fault> {
   private Function<F, List<FaultClass>> classification = fault -> classes;
   private Function<F, String> place = fault -> "";
   private boolean isAnswered;
+  private boolean isByApplication;
 
   /** Chooses the nodes of a command, or throws {@link SelectionRefusedException}. */
   @FunctionalInterface
@@ -132,6 +133,12 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
+  /** Marks a release or a client job as the cause, which the application team can withdraw. */
+  public FaultType<F> byApplication() {
+    isByApplication = true;
+    return this;
+  }
+
   /** Lets {@code skew search} try it. */
   public FaultType<F> search(SearchEntry... entries) {
     searchEntries.addAll(List.of(entries));
@@ -148,6 +155,10 @@ public final class FaultType<F extends Fault> {
 
   public boolean isAnswered() {
     return isAnswered;
+  }
+
+  public boolean isByApplication() {
+    return isByApplication;
   }
 
   public String placeOf(F fault) {
