@@ -4,7 +4,8 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.measure.VitalSigns;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Problem;
-import dev.skew.world.clock.NodeSources;
+import dev.skew.world.clock.NtpPeerStatus;
+import dev.skew.world.clock.NtpServer;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimeFault;
@@ -57,13 +58,19 @@ final class ClockCheck {
       return daemon == null || (!daemon.isChrony() && Math.abs(drift.ppm()) > NTPD_MAX_PPM);
     }
     if (fault instanceof TimeSourceFault source) {
-      NodeSources sources = cluster.clocks().sourcesOf(node);
-      int index = sources.indexOf(source.name());
-      return daemon != null
-          && index >= 0
-          && (sources.isConfigured(index) || daemon.polls(source.name()));
+      return daemon != null && daemon.polls(source.name()) && !isOutvoted(source, daemon, node);
     }
     return fault instanceof TimeFault.Ntp ntp && ntp.state() == TimeFault.NtpState.WRONG;
+  }
+
+  /** Whether the daemon follows a majority of other sources, at least as many as at the start. */
+  private boolean isOutvoted(TimeSourceFault source, TimeDaemon daemon, NodeId node) {
+    NtpServer faulty = daemon.sources().server(daemon.sources().indexOf(source.name()));
+    List<NtpPeerStatus> others =
+        daemon.peers().stream().filter(peer -> !peer.server().equals(faulty)).toList();
+    int initial = cluster.scenario().machinery().clocks().of(node.name()).ntp().servers().size();
+    return others.size() >= Math.max(2, initial)
+        && others.stream().anyMatch(peer -> peer.tally() == '*');
   }
 
   private static Problem problem(NodeId node, String text) {

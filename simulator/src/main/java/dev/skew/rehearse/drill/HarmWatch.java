@@ -54,10 +54,10 @@ final class HarmWatch {
    */
   private record Excess(long requests, double seconds) {}
 
-  HarmWatch(Cluster cluster, Incidents incidents, AnswerLog answers) {
+  HarmWatch(Cluster cluster, Incidents incidents, Inspector inspector, AnswerLog answers) {
     this.cluster = cluster;
     this.answers = answers;
-    this.relevance = new Relevance(cluster, incidents);
+    this.relevance = new Relevance(cluster, incidents, inspector);
     cluster.trace().on(TicketEvent.class, (atNanos, event) -> onTicket(event));
   }
 
@@ -75,6 +75,12 @@ final class HarmWatch {
 
   long lastActionNanos() {
     return lastActionNanos;
+  }
+
+  /** Whether a change at this instant is attributed to an action. */
+  boolean followsAction(long atNanos) {
+    return firstActionNanos != Recovery.NEVER
+        && atNanos - lastActionNanos <= EFFECT_SECONDS * SimTime.SECOND;
   }
 
   /**

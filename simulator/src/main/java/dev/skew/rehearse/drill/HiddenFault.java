@@ -95,6 +95,9 @@ public record HiddenFault(
   }
 
   private static boolean isAbout(Set<String> side, Set<String> alike, List<String> named) {
+    if (side.isEmpty()) {
+      return named.isEmpty();
+    }
     long right = named.stream().filter(node -> side.contains(node) || alike.contains(node)).count();
     return 2 * right > named.size()
         && side.stream().map(Places::kindOf).distinct().anyMatch(kind -> covers(side, kind, named));

@@ -9,6 +9,7 @@ import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,7 +144,17 @@ final class Incident {
     if (classes.get(0).equals(FaultClass.PARTITION)) {
       return sidesOfPartition();
     }
-    return classes.get(0).equals(FaultClass.VERSIONS) ? sidesOfVersions() : List.of(touched);
+    if (classes.get(0).equals(FaultClass.VERSIONS)) {
+      return sidesOfVersions();
+    }
+    return selected.isEmpty() && !TOLERABLE.contains(what()) ? sidesOfSystem() : List.of(touched);
+  }
+
+  /** A fault of a whole system, such as a full quota, may be claimed for any member or for none. */
+  private List<Set<String>> sidesOfSystem() {
+    List<Set<String>> sides = new ArrayList<>(List.of(touched, Set.of()));
+    touched.forEach(node -> sides.add(Set.of(node)));
+    return sides;
   }
 
   /** One names the smaller side, whichever it was done to. */

@@ -6,13 +6,16 @@ import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.Problem.Kind;
 import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.world.fault.Cause;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Injection;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.host.Firewall;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
@@ -23,6 +26,8 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists what is wrong with a cluster, apart from failing requests. It changes nothing. */
 final class Inspector {
@@ -80,13 +85,23 @@ final class Inspector {
     return checksByRole.values().stream().mapToLong(figure).sum();
   }
 
+  /** Whether the process on a node keeps the effects of a wrong clock until it restarts. */
+  boolean remembersWrongTime(NodeId node) {
+    RecoveryCheck check = checkOf(node);
+    return check != null && check.remembersWrongTime();
+  }
+
+  private @Nullable RecoveryCheck checkOf(NodeId node) {
+    return checksByRole.get(cluster.members().get(node.index()).role());
+  }
+
   private boolean isDeployed(WorkloadTarget target) {
     return !cluster.withRole(target.role()).isEmpty();
   }
 
   /** Clients are always in service. */
   private boolean isInService(NodeId node) {
-    RecoveryCheck check = checksByRole.get(cluster.members().get(node.index()).role());
+    RecoveryCheck check = checkOf(node);
     return check == null || check.isInService(node);
   }
 
@@ -168,6 +183,16 @@ final class Inspector {
     if (what.equals(FaultClass.CLOCK)) {
       return clocks.threatens(fault, node);
     }
+    if (fault instanceof NetworkFault network && network.cause() == Cause.FIREWALL) {
+      return cluster.handle(node) == null || dropsPackets(node);
+    }
     return !what.equals(FaultClass.LIAR) || !cluster.lies().isQuarantined(node);
+  }
+
+  /** An earlier ACCEPT rule can leave a DROP rule without effect. */
+  private boolean dropsPackets(NodeId node) {
+    return Stream.of(Firewall.Chain.values())
+        .flatMap(chain -> cluster.operatingSystem(node).firewall().chain(chain).stream())
+        .anyMatch(rule -> !rule.droppedPeers().isEmpty());
   }
 }

@@ -143,7 +143,7 @@ final class OutcomeScorer {
   }
 
   private long avoidableLoss() {
-    return Math.max(0, lostWrites() - recovery.inspector().sum(RecoveryCheck::unrecoverableWrites));
+    return Math.max(0, lostWrites() - recovery.unrecoverableWrites());
   }
 
   private long figure(String name) {

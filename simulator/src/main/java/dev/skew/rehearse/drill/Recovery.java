@@ -6,6 +6,7 @@ import dev.skew.rehearse.measure.VitalSigns;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Problem;
+import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -31,11 +32,16 @@ final class Recovery implements Onlooker {
   private int nowSecond;
   private boolean isStarted;
 
+  /** The writes that only stopped servers have, and how many of them the responders put there. */
+  private long stranded;
+
+  private long strandedByActions;
+
   Recovery(Cluster cluster, Incidents incidents) {
     this.incidents = incidents;
     this.inspector = new Inspector(cluster, incidents);
     this.answers = AnswerLog.of(cluster);
-    this.harm = new HarmWatch(cluster, incidents, answers);
+    this.harm = new HarmWatch(cluster, incidents, inspector, answers);
   }
 
   static int second(long nanos) {
@@ -61,7 +67,24 @@ final class Recovery implements Onlooker {
       problems = inspector.problems(atNanos);
       impaired.set(nowSecond, !problems.isEmpty());
       harm.onSecond(nowSecond, problems);
+      followStranded(atNanos);
     }
+  }
+
+  private void followStranded(long atNanos) {
+    long before = stranded;
+    stranded = inspector.sum(RecoveryCheck::unrecoverableWrites);
+    if (stranded > before
+        && harm.followsAction(atNanos)
+        && incidents.all().stream()
+            .allMatch(each -> each.repeatedNanos() < harm.lastActionNanos())) {
+      strandedByActions += stranded - before;
+    }
+  }
+
+  /** How many writes the faults may have put beyond any repair. */
+  long unrecoverableWrites() {
+    return Math.max(0, stranded - strandedByActions);
   }
 
   Inspector inspector() {

@@ -22,10 +22,12 @@ final class Relevance {
 
   private final Cluster cluster;
   private final Incidents incidents;
+  private final Inspector inspector;
 
-  Relevance(Cluster cluster, Incidents incidents) {
+  Relevance(Cluster cluster, Incidents incidents, Inspector inspector) {
     this.cluster = cluster;
     this.incidents = incidents;
+    this.inspector = inspector;
   }
 
   /**
@@ -47,7 +49,8 @@ final class Relevance {
 
   /**
    * Whether a server is unhealthy, or a restart may apply a change that a fault of its whole system
-   * calls for. A fault of its network or clock leaves the server itself healthy.
+   * calls for. A fault of its network leaves the server itself healthy, and so does one of its
+   * clock unless the process remembers the wrong time.
    *
    * @param wasChanged whether an earlier action has applied to it
    */
@@ -55,7 +58,8 @@ final class Relevance {
     return has(node, Problem.Kind.SERVER, problems)
         || incidents.all().stream()
             .filter(each -> !NETWORK.contains(each.what()))
-            .filter(each -> !each.what().equals(FaultClass.CLOCK))
+            .filter(
+                each -> !each.what().equals(FaultClass.CLOCK) || inspector.remembersWrongTime(node))
             .filter(each -> !Incident.TOLERABLE.contains(each.what()))
             .anyMatch(
                 each -> each.selects(node.name()) || (wasChanged && each.touches(node.name())));

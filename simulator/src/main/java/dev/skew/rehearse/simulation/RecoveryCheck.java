@@ -25,6 +25,11 @@ public interface RecoveryCheck {
     return false;
   }
 
+  /** Whether a server must restart to forget the timestamps that it took from a wrong clock. */
+  default boolean remembersWrongTime() {
+    return false;
+  }
+
   /** Committed writes that are gone, including those that later writes hide from the checkers. */
   default long lostWrites() {
     return 0;

@@ -75,6 +75,7 @@ final class NetworkFaults {
                       .with(CLIENTS, fault -> fault.reach().clients())
                       .make("partition nodes from their peers", args -> new Partition(reach(args))))
               .drill(FaultClass.PARTITION)
+              .drillIf(fault -> fault.cause() == Cause.QDISC, FaultClass.PARTITION, FaultClass.LOSS)
               .search(
                   SearchEntry.perRole("partition", "", "--clients").exceptAll(),
                   SearchEntry.perRole(

@@ -8,9 +8,12 @@ import dev.skew.rehearse.simulation.Problem;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.ReplicationFault;
+import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.replica.GtidSet;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaStatus;
+import dev.skew.world.replica.ServerVariable;
+import dev.skew.world.replica.ServerView;
 import dev.skew.world.replica.SqlError;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
@@ -59,8 +62,14 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
       if (node == null) {
         continue;
       }
-      if (node.view(atNanos).isOutOfConnections()) {
+      ServerView view = node.view(atNanos);
+      if (view.isOutOfConnections()) {
         problems.add(Problem.server(member, "refuses clients: too many connections"));
+      }
+      if (view.variable(ServerVariable.BINLOG_EXPIRE_LOGS_SECONDS) == 0
+          && view.settings().log().retentionNanos() > 0) {
+        problems.add(
+            Problem.server(member, "never purges its binary logs").causedBy(FaultClass.DISK));
       }
       if (!member.equals(servers.primary())) {
         trouble(node, atNanos).ifPresent(text -> problems.add(replicaProblem(node, text, atNanos)));

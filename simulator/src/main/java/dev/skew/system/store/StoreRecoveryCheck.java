@@ -79,6 +79,11 @@ public final class StoreRecoveryCheck implements RecoveryCheck {
     return problems;
   }
 
+  @Override
+  public boolean remembersWrongTime() {
+    return true;
+  }
+
   private boolean isHandoffDisabled(NodeId member) {
     StoreNode node = store.store().node(member);
     return node != null

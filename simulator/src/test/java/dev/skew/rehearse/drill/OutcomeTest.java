@@ -80,6 +80,28 @@ class OutcomeTest {
   }
 
   @Test
+  void thePagesAboutAReplacedMemberEnd() throws Exception {
+    Scenario scenario = ScenarioReader.read("scenario.yaml", DEAD);
+    String script =
+        """
+        90s alerts | grep 'firing.*severity="page"'
+        95s etcdctl member remove fecf4b594409e830
+        110s etcdctl member add etcd-3 --peer-urls=http://etcd-3:2380
+        150s alerts | grep 'firing.*severity="page"'
+        """;
+
+    List<PlayedDrill.Answer> answers =
+        PlayedDrill.of(
+                RunRequest.of(scenario, 1),
+                DrillScript.read("script", script, scenario),
+                RunListener.NONE)
+            .answers();
+
+    assertThat(answers.get(0).answer().out()).contains("MemberWithoutLeader", "etcd-0");
+    assertThat(answers.get(3).answer().text()).isEmpty();
+  }
+
+  @Test
   void removingADeadMemberOnlyMitigates() throws Exception {
     Outcome outcome = outcome(after(3, DEAD, "60s etcdctl member remove fecf4b594409e830"));
 

@@ -68,6 +68,7 @@ class ResolutionTest {
           mysql   | node crash --kind kill --nodes mysql-0                         | crash mysql-0           | replication promote --node mysql-1 --force        | mysql-0 is not running            | writes freeze; unit start --nodes mysql-0; replication add-replica --node mysql-0 --recovery clone; writes resume
           mysql   | mysql connection-leak --nodes mysql-0                          | connection-leak mysql-0 | mysql kill --user reports --nodes mysql-0         | still in force on mysql-0         | mysql lock-account --user reports --nodes mysql-0; mysql kill --user reports --nodes mysql-0
           mysql   | replication stop --nodes mysql-2                               | lag mysql-2             | replication read-only --nodes mysql-0             | mysql-0, is read-only             | replication start --nodes mysql-2; replication read-only --off --nodes mysql-0
+          mysql   | mysql set-global --variable binlog_expire_logs_seconds --value 0 --nodes mysql-0 | disk mysql-0 | mysql purge-binlogs --older-than 10s --nodes mysql-0 | never purges its binary logs | mysql set-global --variable binlog_expire_logs_seconds --value 60 --nodes mysql-0
           store   | store disable-compaction --nodes store-1                       | compaction store-1      | node quarantine --node store-1                    | store-1 is still quarantined      | node quarantine --node store-1 --lift; store resume-compaction; store repair
           service | service slow --service database --factor 6                     | slow-service database   | service shed --by codel                           | load shedding is still on         | service patience --factor 4; service shed --by none
           """)
@@ -75,26 +76,54 @@ class ResolutionTest {
       String cluster, String fault, String claim, String half, String remaining, String repair)
       throws Exception {
     String scenario = at30s(CLUSTERS.getOrDefault(cluster, ""), "chaos " + fault);
-    StringBuilder script = new StringBuilder("60s claim " + claim + "\n" + line(80, half));
+    String script = "60s claim " + claim + "\n" + lines(80, half);
 
-    assertThat(outcome(after(2, scenario, script.toString())).remaining())
+    assertThat(outcome(after(2, scenario, script)).remaining())
         .anyMatch(each -> each.contains(remaining));
 
     if (cluster.equals("etcd") && !Soak.ENABLED) {
       return; // OutcomeTest repairs etcd
     }
-    int second = 120;
-    for (String step : repair.split("; ", -1)) {
-      script.append(line(second, step));
-      second += 15;
-    }
-    PlayedDrill drill = play(scenario, script.toString());
+    assertGold(play(scenario, script + lines(120, repair)));
+  }
+
+  @ParameterizedTest(name = "{1}: {3}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          etcd    | network partition --nodes etcd-1                             | partition etcd-1        | ssh etcd-1 sudo iptables -I INPUT -j ACCEPT; ssh etcd-1 sudo iptables -I OUTPUT -j ACCEPT
+          etcd    | network partition --cause qdisc --nodes etcd-1               | packet-loss etcd-1      | ssh etcd-1 sudo tc qdisc del dev eth0 root
+          etcd    | etcd runaway-writer --rate 1MiB                              | nospace etcd-2          | escalate --team application --nodes etcd-0 --evidence quota
+          time    | time source --name ntp-1 --state wrong --error +30s          | clock etcd              | time add-source --name ntp-2; time add-source --name ntp-3; time restart --nodes all
+          mysql   | mysql connection-leak --nodes mysql-1                        | connection-leak mysql-1 | escalate --team application --nodes mysql-1 --evidence connections
+          store   | time jump --by +2h --nodes store-1                           | clock store-1           | ssh store-1 sudo systemctl restart ntp; unit restart --nodes store-1
+          service | service release --service database --version v2.0.0 --slow 9 | slow-service database   | escalate --team application --nodes database-0 --evidence latency
+          """)
+  void anotherValidRouteWinsGold(String cluster, String fault, String claim, String repair)
+      throws Exception {
+    String scenario = at30s(CLUSTERS.getOrDefault(cluster, ""), "chaos " + fault);
+
+    assertGold(play(scenario, "35s claim " + claim + "\n" + lines(40, repair)));
+  }
+
+  private static void assertGold(PlayedDrill drill) {
     assertThat(drill.answers()).allMatch(each -> each.answer().exitCode() == 0);
     assertThat(drill.score().earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
   }
 
-  private static String line(int second, String step) {
-    return second + (step.startsWith("ssh ") ? "s " : "s chaos ") + step + "\n";
+  private static String lines(int firstSecond, String steps) {
+    StringBuilder script = new StringBuilder();
+    int second = firstSecond;
+    for (String step : steps.split("; ", -1)) {
+      script
+          .append(second)
+          .append(step.startsWith("ssh ") ? "s " : "s chaos ")
+          .append(step)
+          .append('\n');
+      second += 15;
+    }
+    return script.toString();
   }
 
   @Test
@@ -155,6 +184,22 @@ class ResolutionTest {
     assertThat(forced.dataLoss().orElseThrow().medal()).isEqualTo(Medal.GOLD);
     assertThat(forced.dataLoss().orElseThrow().evidence()).contains("only on failed servers");
     assertThat(careless.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
+  }
+
+  @Test
+  void writesOnServersThatTheResponderStoppedCount() throws Exception {
+    Score score =
+        after(
+            2,
+            at30s(ETCD, "chaos node pause --nodes etcd-1"),
+            """
+            40s chaos etcd snapshot-save
+            60s chaos unit stop --nodes etcd-0,etcd-1,etcd-2
+            70s chaos etcd snapshot-restore --nodes etcd-0,etcd-1,etcd-2
+            """);
+
+    assertThat(score.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
+    assertThat(score.dataLoss().orElseThrow().evidence()).doesNotContain("do not count");
   }
 
   @Test
