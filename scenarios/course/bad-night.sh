@@ -32,12 +32,13 @@ versions() {
 }
 
 data() {
-  node=$(promql quarantined_node | hosts node)
+  [ -z "$rebuilt" ] || return 0
+  node=$(promql 'topk(1, sum by (node) (store_accusations_total) > 0)' | hosts node)
   [ -n "$node" ] || return 0
   claim lying-node $node
   kubectl delete pvc/data-$node pod/$node
-  kubectl uncordon $node
-  nodetool -h $node repair
+  until nodetool -h $node repair; do :; done
+  rebuilt=$node
   quiet=0
 }
 

@@ -13,6 +13,8 @@ store:
   byzantine: { masking: 1 }
   keyspaces:
     - { name: carts, versioning: vector-clock, replicas: 3, writeQuorum: 2, readQuorum: 2 }
+    # Its writes need every replica, so the peers cannot quarantine a node by themselves.
+    - { name: prices, versioning: vector-clock, replicas: 3, writeQuorum: 3, readQuorum: 2 }
   versions:
     - { version: v2.1.0, rowHash: murmur3 }
     - { version: v2.2.0, rowHash: xxhash64 }
@@ -49,15 +51,16 @@ drill:
   title: One page after another
   briefing: >
     You are on call for a five-member etcd cluster and a five-node store that holds shopping carts.
-    The approved store release is v2.1.0, and the hosts run ntpd. Not every problem pages, and the
-    first one may not be the last. Claim each fault when you find it, and repair them all.
+    It also holds prices, which rarely change but are written to every replica. The approved store
+    release is v2.1.0, and the hosts run ntpd. Not every problem pages, and the first one may not be
+    the last. Claim each fault when you find it, and repair them all.
   runbook: several-faults
-  pages: [MemberWithoutLeader, ClockSkewHigh, WriteQuorumFailures, RequestsUnanswered, MessageLossElevated]
+  pages: [MemberWithoutLeader, ClockSkewHigh, StoreNodeContradicted, WriteQuorumFailures, RequestsUnanswered, MessageLossElevated]
   debrief: >
     Three more faults followed the partition. One host's clock jumped two hours, more than ntpd will
     correct. An unfinished rollout left the store on two releases. One store node returned corrupted
-    values until its peers quarantined it; rebuilding it from an empty disk restores the fifth node.
-    Only the partition and the clock paged.
+    values. Its peers could not quarantine it, because prices need every replica, so it needed an
+    empty volume. The rollout does not page.
 
     The first explanation that fits is not always the only one. Check leaders, clocks, versions and
     data in turn, start slow repairs first, and repeat the round until it finds nothing.
