@@ -28,3 +28,5 @@ steps:
 - do: Stop shedding traffic
   run: chaos service shed --service $ENTRY --by none
   done: { did: chaos service shed --by none }
+- do: Stop serving stale reads once requests succeed without them
+  why: The incident is not resolved until then. Use chaos service reset --setting cache.

@@ -36,11 +36,16 @@ steps:
   if: replace
   why: Adding first would raise the quorum while a member is down.
   run: etcdctl --endpoints=$HEALTHY:2379 member remove $ID
-  done: { did: chaos raft remove-member }
+  done: { did: chaos etcd member-remove }
+- do: Stop its unit, if its host answers
+  if: replace
+  why: A unit that exits at every start keeps paging after the member is removed.
+  run: ssh $NODE sudo systemctl stop etcd
+  done: { typed: systemctl stop }
 - do: Add a spare, or the same host with an empty data directory
   if: replace
   run: etcdctl --endpoints=$HEALTHY:2379 member add $NEW --peer-urls=http://$NEW:2380 && ssh $NEW sudo systemctl start etcd
-  done: { did: chaos raft add-member }
+  done: { did: chaos etcd member-add }
 - do: Verify that every member is healthy
   run: etcdctl endpoint health --cluster
   done: { typed: endpoint health }

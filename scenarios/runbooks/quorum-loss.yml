@@ -9,17 +9,17 @@ steps:
   done: { typed: up }
 - do: Check whether they still have their data
   why: One member with its data restores the quorum of three, with nothing lost.
-  run: ssh $NODE sudo ls /var/lib/etcd/member/wal
+  run: for n in $DOWN; do ssh $n sudo ls /var/lib/etcd/member/wal; done
   done: { typed: /var/lib/etcd }
   choose: [no SSH, data intact, data gone]
 - do: Ask the data center to restore the machines
   if: no SSH
   why: If they cannot, continue as if the data were gone.
-  run: escalate datacenter --node $NODES --evidence 'ssh and ping time out'
+  run: escalate datacenter --node ${DOWN// /,} --evidence 'ssh and ping time out'
   done: { did: chaos escalate }
 - do: Start each of them
   if: data intact
-  run: ssh $NODE sudo systemctl start etcd
+  run: for n in $DOWN; do ssh $n sudo systemctl start etcd; done
   done: { did: chaos unit start }
 - do: Restart the survivor as a new cluster
   if: data gone
@@ -29,8 +29,8 @@ steps:
 - do: Add and start the others, one at a time
   if: data gone
   why: The cluster has no quorum from each addition until that member has started.
-  run: etcdctl --endpoints=$SURVIVOR:2379 member add $NODE --peer-urls=http://$NODE:2380 && ssh $NODE sudo systemctl start etcd
-  done: { did: chaos raft add-member }
+  run: for n in $DOWN; do etcdctl --endpoints=$SURVIVOR:2379 member add $n --peer-urls=http://$n:2380 && ssh $n sudo systemctl start etcd; sleep 10; done
+  done: { did: chaos etcd member-add }
 - do: Verify that every member is healthy
   run: etcdctl endpoint health --cluster
   done: { typed: endpoint health }

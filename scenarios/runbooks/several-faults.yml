@@ -16,9 +16,9 @@ steps:
   run: kubectl get pods -o wide
   done: { typed: get pods }
 - do: Check for store nodes that their peers distrust
-  why: "To rebuild one: kubectl delete pvc/data-NODE pod/NODE, kubectl uncordon NODE, nodetool -h NODE repair."
-  run: promql quarantined_node
-  done: { typed: quarantined_node }
+  why: To rebuild one, use the runbook store-rebuild.
+  run: promql 'sum by (node) (increase(store_accusations_total[2m])) > 0 or quarantined_node'
+  done: { typed: store_accusations_total }
 - do: Repeat the round until it finds nothing
   why: Faults can start while you repair others.
   run: runbook several-faults again

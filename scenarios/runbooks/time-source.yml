@@ -17,12 +17,16 @@ steps:
   choose: [they differ, they agree]
 - do: Ask the network team to repair the source
   if: they differ
-  why: Meanwhile, chronyc add server and chronyc delete switch a host to another one.
+  why: It is faster to replace the source in /etc/chrony/chrony.conf on every host.
   run: escalate network --node $NODE --evidence "$SOURCE disagrees with $OTHER"
   done: { did: chaos escalate }
-- do: Once the source is correct, restart chronyd on every host
+- do: Wait for the repair
+  if: they differ
+  run: until escalate status | grep resolved; do sleep 30; done
+  done: { typed: escalate status }
+- do: Restart chronyd on every host
   why: chronyd steps the clock only at startup. Otherwise it slews 5 s a minute.
-  run: ssh $NODE sudo systemctl restart chronyd
+  run: for n in $HOSTS; do ssh $n sudo systemctl restart chronyd; done
   done: { typed: systemctl restart }
 - do: Verify that the alert has resolved
   run: alerts

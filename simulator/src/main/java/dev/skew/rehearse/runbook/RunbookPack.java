@@ -27,7 +27,6 @@ public final class RunbookPack {
           "member-down",
           "no-leader",
           "quorum-loss",
-          "two-clusters",
           "etcd-quota",
           "certificates",
           "disk-full",

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Outcome;
 import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.runbook.Condition;
 import dev.skew.rehearse.runbook.Step;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Soak;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,7 +31,33 @@ class CourseRunbooksTest {
   private static final String FLOODED =
       "NODE=$(promql 'node_nf_conntrack_entries > 1000' | grep -o 'etcd-[0-9]'); " + AGENT;
   private static final String DOWN =
-      "NODES=$(promql 'up{job=\"etcd\"} == 0' | grep -o 'etcd-[0-9]' | paste -sd,); NODE=${NODES%,*}";
+      "DOWN=$(promql 'up{job=\"etcd\"} == 0' | grep -o 'etcd-[0-9]' | xargs); SURVIVOR=$(seq 0 2 | sed s/^/etcd-/ | grep -vE ${DOWN// /|})";
+  private static final String STALE =
+      "NODE=$(etcdctl endpoint status --cluster | awk -F', ' '$5 == \"true\" {print $7, $1}' | sort -n | head -1 | grep -o 'etcd-[0-9]'); POD=$NODE MINORITY=$NODE";
+  private static final String SIDES =
+      "KEEP=etcd-0 OTHER=etcd-3 MINORITY='etcd-3 etcd-4' PREFIX=east-";
+  private static final String BLOCKER =
+      "NODE=mysql-0; ID=$(mysql -h $NODE -Nse 'SELECT blocking_pid FROM sys.innodb_lock_waits' | head -1)";
+
+  private static final String CLOCKS = "SOURCE=ntp-a OTHER=ntp-b HOSTS='etcd-0 etcd-1 etcd-2'";
+
+  /** Follows a reference to the runbook no-leader. */
+  private static final String NO_LEADER =
+      "; runbook() { for n in $MINORITY; do ssh $n sudo iptables -F; done; }";
+
+  /** The repairs that the runbook several-faults names, once all faults have begun. */
+  private static final String REPAIRS =
+      """
+      sleep 240
+      for n in $(promql 'etcd_server_has_leader == 0' | grep -o 'etcd-[0-9]'); do ssh $n sudo iptables -F; done
+      ssh $(promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1' | grep -o 'store-[0-9]') sudo systemctl restart ntp
+      kubectl rollout undo statefulset/store; kubectl rollout status statefulset/store
+      n=$(promql 'topk(1, sum by (node) (store_accusations_total))' | grep -o 'store-[0-9]')
+      kubectl delete pvc/data-$n pod/$n; nodetool -h $n repair
+      """;
+
+  private static final Pattern BAD_COMMAND =
+      Pattern.compile("(?i)not supported|not found|usage:|syntax|unknown|unrecognized|invalid");
 
   /**
    * @param variables a script that sets what the trainee would fill in
@@ -46,33 +75,80 @@ class CourseRunbooksTest {
     }
   }
 
+  private static final List<Walk> WALKS =
+      List.of(
+          new Walk("member-down", "killed", "", "failed"),
+          new Walk("member-down", "frozen", "", "active"),
+          new Walk("member-down", "power", "", "no SSH"),
+          new Walk("member-stays-down", "machine", MEMBER + "; NEW=etcd-3", "replace"),
+          new Walk(
+              "member-stays-down",
+              "data-directory",
+              MEMBER + "; NEW=$NODE",
+              "exits at start",
+              "replace"),
+          new Walk("no-leader", "firewall", LEADERLESS, "DROP rules"),
+          new Walk("no-leader", "qdisc", LEADERLESS, "netem"),
+          new Walk("no-leader", "switch", LEADERLESS, "both clean"),
+          new Walk("filesystem-alert", "log", AGENT + "; FILE=/var/log/audit-agent.log UNIT=etcd"),
+          new Walk("slow-commits", "backup", AGENT, "busy process"),
+          new Walk("slow-commits", "failing-disk", "", "no process"),
+          new Walk("memory-alert", "agent", AGENT, "an agent"),
+          new Walk("memory-alert", "server", "", "the server"),
+          new Walk("future-timestamps", "set-by-hand", ""),
+          new Walk("requests-time-out", "conntrack", FLOODED),
+          new Walk("cluster-unavailable", "power", DOWN, "no SSH"),
+          new Walk("tls-errors", "one-member", ""),
+          new Walk("writes-rejected", "running-import", "JOB=bulk-import"),
+          new Walk("cluster-unavailable", "data-directories", DOWN, "data gone"),
+          new Walk("two-leaders", "firewall", STALE + NO_LEADER),
+          new Walk("two-clusters", "firewall", SIDES + NO_LEADER),
+          new Walk("all-clocks-wrong", "wrong-source", CLOCKS, "they differ"),
+          new Walk("all-clocks-wrong", "stepped", CLOCKS),
+          new Walk("bad-night", "firewall", REPAIRS),
+          new Walk("statements-wait", "primary", BLOCKER),
+          new Walk("stale-reads", "delay", "", "delay"),
+          new Walk("stale-reads", "disk", "", "no delay"),
+          new Walk("replication-stopped", "applier", ""),
+          new Walk("replication-stopped", "purged", "PRIMARY=mysql-0", "error 1236 or 1062"),
+          new Walk(
+              "mysql-unreachable", "leak", "PRIMARY=mysql-0 ACCOUNT=reports", "one user has most"),
+          new Walk("mysql-unreachable", "frozen", "", "no answer"),
+          new Walk("commits-hang", "retention", "OTHER=mysql-1 KEEP=20", "binary logs"),
+          new Walk("commits-hang", "archive", "FILE=/var/lib/mysql/backup.tar", "another file"),
+          new Walk("primary-down", "process", "OLD=mysql-2", "host alive"),
+          new Walk(
+              "primary-down",
+              "machine-after-switchover",
+              "OLD=mysql-1 NEW=mysql-0 OTHER=mysql-2 SPARE=mysql-3",
+              "host dead"),
+          new Walk("slow-reads", "disabled", "", "not running"),
+          new Walk("slow-reads", "throttled", "", "low throughput"),
+          new Walk("replicas-disagree", "values", ""),
+          new Walk("double-charges", "shipping-release", "CALLEE=shipping", "new revision"),
+          new Walk(
+              "double-charges",
+              "provider",
+              "CALLEE=payments CALLER=checkout TIMEOUT=1s",
+              "no release"),
+          new Walk("timeouts-everywhere", "load", "SERVICE=database RATE=22", "extra load"),
+          new Walk("timeouts-everywhere", "release", "SERVICE=storefront", "new revision"),
+          new Walk(
+              "timeouts-everywhere",
+              "budget",
+              "SERVICE=catalog ENTRY=gateway TIMEOUT=3s",
+              "neither"));
+
   static Stream<Walk> walks() {
-    return Stream.of(
-            new Walk("member-down", "killed", "", "failed"),
-            new Walk("member-down", "frozen", "", "active"),
-            new Walk("member-down", "power", "", "no SSH"),
-            new Walk("member-stays-down", "machine", MEMBER + "; NEW=etcd-3", "replace"),
-            new Walk(
-                "member-stays-down",
-                "data-directory",
-                MEMBER + "; NEW=$NODE",
-                "exits at start",
-                "replace"),
-            new Walk("no-leader", "firewall", LEADERLESS, "DROP rules"),
-            new Walk("no-leader", "qdisc", LEADERLESS, "netem"),
-            new Walk("no-leader", "switch", LEADERLESS, "both clean"),
-            new Walk(
-                "filesystem-alert", "log", AGENT + "; FILE=/var/log/audit-agent.log UNIT=etcd"),
-            new Walk("slow-commits", "backup", AGENT, "busy process"),
-            new Walk("slow-commits", "failing-disk", "", "no process"),
-            new Walk("memory-alert", "agent", AGENT, "an agent"),
-            new Walk("memory-alert", "server", "", "the server"),
-            new Walk("future-timestamps", "set-by-hand", ""),
-            new Walk("requests-time-out", "conntrack", FLOODED),
-            new Walk("cluster-unavailable", "power", DOWN, "no SSH"),
-            new Walk("tls-errors", "one-member", ""),
-            new Walk("writes-rejected", "running-import", "JOB=bulk-import"))
-        .limit(Soak.ENABLED ? Long.MAX_VALUE : 1);
+    return WALKS.stream().limit(Soak.ENABLED ? Long.MAX_VALUE : 1);
+  }
+
+  @Test
+  void everyDrillHasAWalkAndNoRunbookOfTheCourseUsesChaos() {
+    for (CourseDrill drill : Course.standard().drills()) {
+      assertThat(WALKS).extracting(Walk::drill).contains(drill.name());
+      assertThat(drill.runbook().steps()).noneMatch(step -> step.command().contains("chaos"));
+    }
   }
 
   @ParameterizedTest
@@ -84,10 +160,14 @@ class CourseRunbooksTest {
             .filter(each -> drill.scenario().cause(each).orElseThrow().equals(walk.cause()))
             .findFirst()
             .orElseThrow();
-    String commands =
+    List<Step> steps =
         drill.runbook().steps().stream()
             .filter(step -> step.answer().isEmpty() || walk.choices().contains(step.answer()))
+            .toList();
+    String commands =
+        steps.stream()
             .map(Step::command)
+            .map(line -> line.startsWith("SELECT") ? "sql '" + line + "'" : line)
             .collect(Collectors.joining("\n"));
 
     PlayedDrill played =
@@ -101,8 +181,13 @@ class CourseRunbooksTest {
     assertThat(played.score().outcome().map(each -> each.harm().mark().medal()))
         .as(() -> CourseDrillsTest.describe(played))
         .contains(Medal.GOLD);
-    assertThat(played.answers())
-        .noneMatch(
-            each -> each.answer().err().matches("(?s).*(not supported|not found|[Uu]sage:).*"));
+    assertThat(played.answers()).noneMatch(each -> BAD_COMMAND.matcher(each.answer().err()).find());
+    assertThat(steps.stream().flatMap(step -> step.done().stream()))
+        .as(() -> "the actions that complete a step, in " + played.request().commands())
+        .allMatch(
+            condition ->
+                !(condition instanceof Condition.Did did)
+                    || played.request().commands().stream()
+                        .anyMatch(each -> each.line().startsWith(did.act())));
   }
 }

@@ -64,8 +64,8 @@ class ShippedRunbooksTest {
             "split-brain-runbook",
             100,
             List.of("freeze", "promote", "replay", "rejoin", "resume"),
-            "MAJORITY=etcd-0,etcd-1,etcd-2 MINORITY=etcd-3,etcd-4 OTHER=etcd-3",
-            "clear"),
+            "KEEP=etcd-0 OTHER=etcd-3 MINORITY='etcd-3 etcd-4' PREFIX=east-",
+            ""),
         new Walk(
             "multiple-leaders", "multiple-leaders", 80, List.of("step-down"), "POD=etcd-0", ""),
         new Walk(
