@@ -50,7 +50,8 @@ drill:
       debrief: >
         The only time server was ten minutes ahead. A configuration run restarted chronyd, so every
         host stepped to that time while reporting that it was synchronized. Stepping the clocks
-        could not help until the source was replaced or repaired.
+        could not help until the source was replaced, outvoted or repaired. A change with `chronyc`
+        lasts only until the next restart, so make it in `chrony.conf` too.
     - name: stepped
       debrief: >
         A faulty configuration run set every clock ten minutes ahead. The time server was correct.

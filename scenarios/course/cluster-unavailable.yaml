@@ -48,5 +48,6 @@ drill:
     - name: data-directories
       debrief: >
         Both followers lost their data directories. The survivor could not remove them without a
-        quorum, so it had to be restarted with `--force-new-cluster`. It had been the leader and had
-        every acknowledged write. The others then joined empty, one at a time.
+        quorum, so it had to become a new cluster, with `--force-new-cluster` or from a fresh
+        snapshot of its own data. It had been the leader and had every acknowledged write. The
+        others then joined empty, one at a time.

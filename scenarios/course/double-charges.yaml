@@ -56,7 +56,7 @@ drill:
   debrief: >
     A timeout does not say whether a write took effect. Checkout retried calls that were only late,
     and each attempt was applied. Idempotency keys make a retry safe, so they come first, but they
-    do not make a late call succeed. The duplicates from before the repair still need refunds.
+    do not make the service faster. The duplicates from before the repair still need refunds.
   causes:
     - name: payments-release
       debrief: >
@@ -69,5 +69,6 @@ drill:
     - name: provider
       debrief: >
         Payments became four times slower without a release, so there was nothing to roll back. Its
-        responses took about 240 ms against a timeout of 150 ms. A longer timeout at checkout let
-        the first attempt succeed.
+        responses took about 240 ms against a timeout of 150 ms. A longer timeout at checkout lets
+        the first attempt succeed. With idempotency keys alone, a retry gets the result of the first
+        attempt.

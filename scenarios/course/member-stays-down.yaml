@@ -50,5 +50,5 @@ drill:
     - name: data-directory
       debrief: >
         The member lost its data directory. It exited at every start, because the cluster already
-        knew its ID and it had forgotten its votes and its log. It had to be removed and added
-        again, which gave it a new ID and a snapshot.
+        knew its ID and it had forgotten its votes and its log. It had to be removed. Adding it
+        again, or the spare, creates a member with a new ID that receives a snapshot.

@@ -44,7 +44,8 @@ drill:
       debrief: >
         A reporting job opened connections and never closed them, until the server refused new ones
         with error 1040. Killing them, raising `max_connections` or restarting only buys seconds.
-        The account had to be locked first, and its connections killed after that.
+        Lock the account first and then kill its connections, or ask the application team to stop
+        the job.
     - name: frozen
       debrief: >
         The server process of a replica was stopped by a signal, so even an administrator got no

@@ -45,7 +45,8 @@ drill:
   debrief: >
     Every flush adds an SSTable, and a read visits each one that holds its key. Only compaction
     keeps their number down. A manual `nodetool compact` helps until the next flushes; the node is
-    repaired when it compacts by itself again.
+    repaired when it compacts by itself again. Unlike in Cassandra, these settings survive a
+    restart.
   causes:
     - name: disabled
       debrief: >

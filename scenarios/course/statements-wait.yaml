@@ -33,13 +33,13 @@ drill:
   briefing: >
     You are on call for a MySQL primary, mysql-0, and its two replicas. The application shares them
     with a few internal jobs, which may be interrupted. Wait for the page, then get the statements
-    moving again without restarting a server.
+    moving again.
   runbook: lock-waits
   pages: [MysqlRowLockWaits, RequestsUnanswered, MysqlReplicaLag, ConsistencyLagHigh, ReplicationStopped]
   debrief: >
     The busy threads in the process list are the victims. The thread that holds the locks is asleep,
     so `KILL QUERY` has nothing to interrupt. `sys.innodb_lock_waits` names it, and `KILL` rolls its
-    transaction back.
+    transaction back. A restart does that too, but it drops every other connection.
   causes:
     - name: primary
       debrief: >
