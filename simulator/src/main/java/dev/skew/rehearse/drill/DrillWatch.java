@@ -65,9 +65,19 @@ public final class DrillWatch implements RunListener {
     openUntilNanos = Math.max(openUntilNanos, nanos);
   }
 
-  /** Reuses the unattended run of another variant of the same drill. */
+  /**
+   * Reuses the unattended run of another variant of the same drill, or that variant if it is one.
+   */
   public void reuseUnattendedRunOf(DrillWatch other) {
-    unattended = other.unattended;
+    unattended =
+        other
+            .recovery()
+            .filter(watched -> watched.harm().firstActionNanos() == Recovery.NEVER)
+            .map(
+                watched ->
+                    new Unattended(
+                        other.incidents.byTrainer(), watched.nextNanos(), other.unattended()))
+            .orElse(other.unattended);
   }
 
   @Override

@@ -60,6 +60,10 @@ class CourseDrillsTest {
   void onlyDiagnosisAndRepairWinGold(Case each) {
     Responder.Response reference =
         new Responder(each.drill().responder(), Responder.HUMAN_PACE).play(each.request());
+    RunRequest idleRun =
+        Soak.ENABLED ? each.request() : each.until(pastGoldNanos(reference.drill()));
+    Responder.Response idle = new Responder("true", Duration.ZERO).play(idleRun);
+    reference.drill().watch().reuseUnattendedRunOf(idle.drill().watch());
     Score score = reference.drill().score();
 
     assertThat(score.medal()).as(() -> describe(reference.drill())).isEqualTo(Medal.GOLD);
@@ -68,17 +72,14 @@ class CourseDrillsTest {
     assertThat(reference.drill().path()).noneMatch(typed -> typed.line().contains("chaos"));
     assertPagesFit(each, reference);
 
-    assertNeedsRepair(each, reference.drill());
+    assertPagesFit(each, idle);
+    assertNeedsRepair(idle.drill(), reference.drill());
     assertNoGold("restart-everything.sh", each, reference.drill());
     assertNoGold("try-everything.sh", each, reference.drill());
   }
 
-  private static void assertNeedsRepair(Case each, PlayedDrill reference) {
-    RunRequest request = Soak.ENABLED ? each.request() : each.until(pastGoldNanos(reference));
-    Responder.Response idle = new Responder("true", Duration.ZERO).play(request);
-
-    assertPagesFit(each, idle);
-    for (Score score : List.of(scoreWithClaimsOf(reference, idle.drill()), idle.drill().score())) {
+  private static void assertNeedsRepair(PlayedDrill idle, PlayedDrill reference) {
+    for (Score score : List.of(scoreWithClaimsOf(reference, idle), idle.score())) {
       assertThat(score.outcome().map(Outcome::exercise)).contains(Outcome.Exercise.RECOVERY);
       assertThat(score.faults())
           .extracting(fault -> fault.resolution().medal())
