@@ -8,8 +8,10 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -63,6 +65,30 @@ public final class Draft {
   /** The ID of the timeline entry for a row's first command. */
   public static String entryId(int row) {
     return Commands.id(row, 0);
+  }
+
+  /**
+   * The virtual time of a timeline's offset 0 in a scenario that was drafted from it; 0 in any
+   * other. A draft is recognized by its description or by the IDs of its entries.
+   */
+  public static long beginsNanos(Timeline timeline, Scenario scenario) {
+    Map<String, Long> entries = new HashMap<>();
+    scenario.timeline().forEach(entry -> entries.put(entry.id(), entry.window().from().toNanos()));
+    OptionalLong byEntry =
+        IntStream.range(0, timeline.rows().size())
+            .filter(row -> entries.containsKey(entryId(row)))
+            .mapToLong(
+                row ->
+                    entries.getOrDefault(entryId(row), 0L) - timeline.rows().get(row).offsetNanos())
+            .findFirst();
+    boolean isDraft =
+        byEntry.isPresent() || scenario.description().strip().equals(ScenarioText.DESCRIPTION);
+    return timeline
+        .start()
+        .map(start -> Duration.between(scenario.start(), start))
+        .filter(lead -> isDraft && lead.abs().toDays() <= 366)
+        .map(Duration::toNanos)
+        .orElse(byEntry.orElse(0));
   }
 
   /** Any text is accepted, and reduced to a scenario name. */

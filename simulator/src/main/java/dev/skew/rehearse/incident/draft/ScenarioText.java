@@ -20,6 +20,8 @@ final class ScenarioText {
   /** Keeps the file within the 1 MiB of a scenario, at three bytes per character. */
   private static final int MAX_ANNOTATED_CHARACTERS = 150_000;
 
+  static final String DESCRIPTION = "Replay of an incident, drafted from its records.";
+
   private static final int MAX_TEXT = 200;
   private static final String INDENT = "  ";
 
@@ -48,7 +50,7 @@ final class ScenarioText {
     }
     plan.assumptions().forEach(assumption -> yaml.comment("", "- " + assumption));
     yaml.line("name: " + Yaml.quote(plan.name(), 63));
-    yaml.line("description: Replay of an incident, drafted from its records.");
+    yaml.line("description: " + DESCRIPTION);
     Instant start = plan.start();
     if (start != null) {
       yaml.line("start: " + start.plusNanos(plan.window().originNanos()));

@@ -28,20 +28,13 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.input.WhichRun;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Reads what was written down of an incident, and lays it beside a run. */
 @Command(
@@ -60,8 +53,6 @@ public final class ImportCommand implements Callable<Integer> {
   private final Services services;
   private final Console console;
 
-  @Spec private @Nullable CommandSpec command;
-
   @Mixin private TimelineInput files = new TimelineInput();
 
   @Mixin private RunSource source = new RunSource();
@@ -76,7 +67,7 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--begins",
       paramLabel = "TIME",
       description =
-          "Virtual time at which the incident starts, such as 30s (default: by the scenario's start if the timeline falls in the run, otherwise 0s).")
+          "Virtual time at which the incident starts, such as 30s (default: 0s; a drafted or built-in incident is aligned with its scenario).")
   private @Nullable Until begins;
 
   @Mixin private DraftOptions output = new DraftOptions();
@@ -96,8 +87,7 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws BadInputException, BadFileException {
     boolean writes = output.isGiven();
     if (writes) {
-      OptionSpec dumps = Objects.requireNonNull(command).findOption("--metrics");
-      dumps.<List<Path>>getValue().addAll(files.takeQueryResults(console));
+      metrics.addFiles(files.takeQueryResults(console));
     }
     boolean hasMetrics = metrics.isGiven();
     if (files.isEmpty() && !hasMetrics) {
@@ -242,21 +232,10 @@ public final class ImportCommand implements Callable<Integer> {
   /** Maps the offsets of rows to virtual time. */
   private LongUnaryOperator clock(Timeline timeline, Scenario scenario) {
     Until given = begins;
-    if (given != null) {
-      return offset -> given.nanos() + offset;
+    if (given == null && files.isBuiltIn(scenario.name())) {
+      return BuiltInIncidents.clock(scenario.name()).orElse(LongUnaryOperator.identity());
     }
-    Optional<LongUnaryOperator> builtIn = BuiltInIncidents.clock(scenario.name());
-    if (builtIn.isPresent() && timeline.incident().equals(scenario.name())) {
-      boolean isDrillExport = timeline.rows().stream().anyMatch(row -> row.source().isEmpty());
-      return isDrillExport ? LongUnaryOperator.identity() : builtIn.get();
-    }
-    long beginsNanos =
-        timeline
-            .start()
-            .map(start -> Duration.between(scenario.start(), start))
-            .filter(lead -> !lead.isNegative() && lead.compareTo(scenario.duration()) < 0)
-            .map(Duration::toNanos)
-            .orElse(0L);
+    long beginsNanos = given == null ? Draft.beginsNanos(timeline, scenario) : given.nanos();
     return offset -> beginsNanos + offset;
   }
 

@@ -76,7 +76,7 @@ final class ImportText {
       parts.add(measured.expression() + " is " + Quantities.number(measured.value()));
     }
     parts.removeIf(String::isEmpty);
-    return String.join(": ", parts);
+    return String.join(": ", parts).replaceAll("\\p{Cc}+", " ");
   }
 
   private static String signed(double deviation) {

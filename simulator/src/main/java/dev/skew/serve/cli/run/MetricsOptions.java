@@ -84,6 +84,10 @@ final class MetricsOptions {
 
   @Mixin private HistoryConnection connection = new HistoryConnection();
 
+  void addFiles(List<Path> dumps) {
+    files.addAll(dumps);
+  }
+
   /** Validates the options, and returns whether they name a source of metrics. */
   boolean isGiven() throws BadInputException {
     boolean isGiven = url != null || !files.isEmpty();
@@ -164,17 +168,21 @@ final class MetricsOptions {
     return matchers;
   }
 
-  private RecordedMetrics readFiles() throws BadInputException {
+  static RecordedMetrics load(List<Path> dumps) throws BadInputException {
     MemoryLimit memory = MemoryLimit.ofHeap();
     MetricsDump dump = new MetricsDump(used -> memory.require(used, "--metrics"));
-    for (Path file : files) {
+    for (Path file : dumps) {
       try (InputStream content = Files.newInputStream(file)) {
         dump.add(file.toString(), content);
       } catch (IOException e) {
         throw new BadInputException(file + ": " + InputFiles.reason(file, e));
       }
     }
-    RecordedMetrics all = dump.metrics();
+    return dump.metrics();
+  }
+
+  private RecordedMetrics readFiles() throws BadInputException {
+    RecordedMetrics all = load(files);
     long now = all.toMillis();
     return all.between(
         from == null ? all.fromMillis() : HistoryTime.parse("--from", from, now),

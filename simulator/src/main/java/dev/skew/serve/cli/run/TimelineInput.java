@@ -3,11 +3,8 @@ package dev.skew.serve.cli.run;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
-import dev.skew.rehearse.backtest.MemoryLimit;
 import dev.skew.rehearse.incident.metrics.Analysis;
-import dev.skew.rehearse.incident.metrics.MetricsDump;
 import dev.skew.rehearse.incident.metrics.MetricsException;
-import dev.skew.rehearse.incident.metrics.RecordedMetrics;
 import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.serve.cli.console.BadInputException;
@@ -65,6 +62,11 @@ final class TimelineInput {
     return arguments.stream().map(Path::toString).collect(Collectors.joining(", "));
   }
 
+  /** Whether the only argument is this name, and no file has it. */
+  boolean isBuiltIn(String name) {
+    return name().equals(name) && Files.notExists(arguments.get(0));
+  }
+
   boolean isEmpty() {
     return arguments.isEmpty();
   }
@@ -77,7 +79,7 @@ final class TimelineInput {
     List<Path> results = arguments.stream().filter(TimelineInput::isQueryResult).toList();
     try {
       if (!results.isEmpty()) {
-        Analysis.of(load(results));
+        Analysis.of(MetricsOptions.load(results));
       }
     } catch (MetricsException e) {
       console.warn(e.getMessage() + "; its samples are kept as annotations");
@@ -85,19 +87,6 @@ final class TimelineInput {
     }
     arguments = arguments.stream().filter(each -> !results.contains(each)).toList();
     return results;
-  }
-
-  private static RecordedMetrics load(List<Path> files) throws BadInputException {
-    MemoryLimit memory = MemoryLimit.ofHeap();
-    MetricsDump dump = new MetricsDump(used -> memory.require(used, "FILE"));
-    for (Path file : files) {
-      try (InputStream content = Files.newInputStream(file)) {
-        dump.add(file.toString(), content);
-      } catch (IOException e) {
-        throw new BadInputException(file + ": " + InputFiles.reason(file, e));
-      }
-    }
-    return dump.metrics();
   }
 
   /** A pipe can be read only once, so it is never examined. */

@@ -60,6 +60,27 @@ class ImportCommandTest {
   }
 
   @Test
+  void anIncidentBeginsAtZeroInAScenarioThatWasNotDraftedFromIt() throws IOException {
+    String dated =
+        file("dated.yaml", Files.readString(Path.of(scenario)) + "start: 2024-03-05T14:31:50Z\n");
+    String timeline = file("notes.csv", "datetime,message\n2024-03-05T14:32:00Z,A switch fails\n");
+
+    Answer answer = skew("import", timeline, "--scenario", dated);
+
+    assertThat(answer.out()).as(answer.err()).contains("0:00.000  A switch fails");
+  }
+
+  @Test
+  void aTimelineWithoutDatesIsAlignedWithItsDraft() throws IOException {
+    String timeline = file("notes.csv", "offset_s,message\n0,A deploy\n30,etcd-1 crashes\n");
+    String draft = folder.resolve("incident.yaml").toString();
+    skew("import", timeline, "--write", draft);
+
+    assertThat(skew("import", timeline, "--scenario", draft).out())
+        .contains("2:00.000  A deploy", "2:30.000  etcd-1 crashes");
+  }
+
+  @Test
   void hasADrillAgainFromItsTimeline() throws IOException {
     String script = file("script", "20s ssh etcd-2 sudo systemctl restart etcd\n");
     String timeline = folder.resolve("drill.jsonl").toString();
