@@ -33,6 +33,7 @@ final class Postmortem {
   private static final Pattern INCIDENT_DATE =
       Pattern.compile(
           "(?i)\\W*((incident|outage|event|start) date|date of (the )?(incident|outage)|occurred)\\b");
+  private static final Pattern CLOCK_TIME = Pattern.compile("\\d:\\d\\d|\\d ?[AaPp]\\.?[Mm]\\b");
   private static final Pattern DATE = Pattern.compile("(?i)\\W*date\\b");
 
   private Postmortem() {}
@@ -106,7 +107,7 @@ final class Postmortem {
   static TimeContext context(List<Line> lines) {
     String zone =
         lines.stream()
-            .filter(line -> ABOUT_ZONES.matcher(line.raw()).find())
+            .filter(line -> ABOUT_ZONES.matcher(line.raw()).find() || isDayWithZone(line))
             .map(line -> TimeZones.find(line.text()))
             .filter(name -> !name.isEmpty())
             .findFirst()
@@ -123,6 +124,13 @@ final class Postmortem {
       }
     }
     return new TimeContext(null, zone);
+  }
+
+  /** As in "March 4, 2025 (Pacific Time)". A zone after a time applies only to that time. */
+  private static boolean isDayWithZone(Line line) {
+    return line.raw().length() <= MAX_TITLE_LENGTH
+        && !CLOCK_TIME.matcher(line.raw()).find()
+        && !TimeContext.dates(line.text()).isEmpty();
   }
 
   private static @Nullable WrittenDate onlyDate(List<Line> lines) {

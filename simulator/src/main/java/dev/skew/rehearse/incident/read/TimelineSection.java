@@ -19,12 +19,18 @@ final class TimelineSection {
           "T ?[-+\u2212] ?(\\d[\\d.]* ?(hours?|hrs?|h|minutes?|mins?|m|seconds?|secs?|s) ?)+\\b|T ?\\+? ?0\\b(?![.:]\\d)");
   private static final Pattern LEAD =
       Pattern.compile(
-          "^[\\])]?\\s*(?:(?:--|[-:|,;.\u2013\u2014\u2192])(?:\\s+|$)|[:,;\u2013\u2014])?");
+          "^[\\])]?\\s*(?:(?:--|[-:|,;.\u2013\u2014\u2192])(?:\\s+|$)|:(?!\\w+:)|[,;\u2013\u2014])?");
 
   /** A bracket, or the words with which a sentence introduces its time. */
   private static final Pattern OPENING =
       Pattern.compile(
           "[\\[(]|(?:By|(?:Starting|Beginning) at|At (?:approximately|about|around|roughly)|Approximately|Around) (?=\\d\\d?:\\d\\d)");
+
+  /** Between the sentences of a paragraph, before one that starts with its time. */
+  private static final Pattern NEXT_EVENT =
+      Pattern.compile("(?<=[.!?]) (?=(?:At|By|Around)(?: [a-z]{5,13})? \\d\\d?:\\d\\d)");
+
+  private static final Pattern BARE_TIME = Pattern.compile("\\W*\\d");
 
   private static final Pattern LIKE_A_TIME =
       Pattern.compile("\\W?\\d{1,4}[:.h/-]\\d\\d?(?![\\d.]*(%|[kmg]?[sb]| (ms|s|[KMG]i?B)\\b))");
@@ -77,6 +83,14 @@ final class TimelineSection {
 
   private void readText(Line line) {
     String text = line.text();
+    if (line.kind() != Kind.TEXT || line.indent() > 0 || BARE_TIME.matcher(text).lookingAt()) {
+      readText(line, text);
+      return;
+    }
+    NEXT_EVENT.splitAsStream(text).forEach(sentence -> readText(line, sentence));
+  }
+
+  private void readText(Line line, String text) {
     // Log lines below an entry are its details, but a whole timeline can be in a code block too.
     isTimelineInCode = line.kind() == Kind.CODE && (isTimelineInCode || entry == null);
     boolean isQuoted = line.kind() == Kind.CODE && !isTimelineInCode;

@@ -60,6 +60,8 @@ class TimelineFormatsTest {
         "Timeline\n========\nTuesday, March 5, 2024\n\n1. 14:32 UTC: A switch fails\n2. 14:35: The first page goes out",
         "## Timeline\n### 2024 March 05 14:32 UTC\n\nA switch fails\n\n### 2024 March 05 14:35 UTC\n\nThe first page goes out",
         "## Timeline of 2024-03-05\nTime (UTC) | Event\n--- | ---\n14:32 | A **switch** fails\n14:35 | The first<br>page goes out",
+        "Outage review\nTuesday, March 5, 2024 (Pacific Time)\n\nTIMELINE\n6:32 AM - A switch fails\n6:35 AM - The first page goes out",
+        "Zeit\tEreignis\n05.03.2024 15:32 MEZ\tA switch fails\n05.03.2024 15:35 MEZ\tThe first page goes out",
         "h2. Timeline 2024-03-05\n||Time (UTC)||Event||\n|14:32|A switch fails|\n|14:35|The first page goes out|",
         "# Timeline 2024-03-05 (UTC)\n```\n14:32 A switch fails\n14:35 The first page goes out\n```",
         "# Timeline, 2024-03-05\n- 14:35 UTC The first page goes out\n- 14:32 UTC A switch fails",
@@ -67,6 +69,32 @@ class TimelineFormatsTest {
       })
   void ordinaryVariationsGiveTheSameRows(String text) throws BadFileException {
     assertSwitchFailure(read(text));
+  }
+
+  @Test
+  void eachTimedSentenceOfAParagraphIsARow() throws BadFileException {
+    Result result =
+        read(
+            """
+            # Timeline 2024-03-05 (UTC)
+            At 14:32, a switch fails. It is old. At about 14:35, a page goes out.
+
+            14:40 :fire: It is replaced. At 14:39 it was still down.
+            """);
+
+    assertThat(rows(result))
+        .extracting(row -> row.offsetNanos() / 1_000_000_000, Row::message)
+        .containsExactly(
+            tuple(0L, "a switch fails. It is old."),
+            tuple(180L, "a page goes out."),
+            tuple(480L, ":fire: It is replaced. At 14:39 it was still down."));
+  }
+
+  @Test
+  void theZoneOfOneTimeAboveTheTimelineIsNotThatOfItsRows() {
+    assertThatThrownBy(
+            () -> read("Date: 2024-03-05 9:00 PST\n\n## Timeline\n- 14:32 A switch fails"))
+        .hasMessageContaining("--zone");
   }
 
   @ParameterizedTest
