@@ -70,8 +70,7 @@ final class Census {
     } else if (token.is(Token.HOST)
         && (isRelevant || HostNames.groupOf(token.value()).isPresent())) {
       addHost(clause, index, rule);
-    } else if (rule.isPresent()
-        && (PRIMARY.contains(token.word()) || REPLICA.contains(token.word()))) {
+    } else if (isRelevant && (PRIMARY.contains(token.word()) || REPLICA.contains(token.word()))) {
       count(clause.system().orElse(HostNames.MYSQL));
     } else if (token.is(Token.NUMBER)
         && token.value().matches("[3-9]")

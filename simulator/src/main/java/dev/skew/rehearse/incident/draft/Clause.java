@@ -62,6 +62,10 @@ record Clause(List<Token> tokens, Mood mood) {
           declares notified notifies announce announces announced tweet tweeted posted warning warns
           postmortem retrospective ticket case monitoring
           """);
+
+  /** An etcd alarm is a state of the cluster, not a notification. */
+  private static final Set<String> ETCD_ALARM = Words.of("nospace disarm disarms disarmed");
+
   private static final Set<String> FOUND =
       Words.of(
           """
@@ -148,7 +152,7 @@ record Clause(List<Token> tokens, Mood mood) {
         || contains(part, HYPOTHETICAL)) {
       return Mood.HYPOTHESIS;
     }
-    if (inherited == Mood.ALERT || contains(part, ALERTING)) {
+    if (inherited == Mood.ALERT || (contains(part, ALERTING) && !contains(part, ETCD_ALARM))) {
       return Mood.ALERT;
     }
     if (contains(part, CONTINUING)) {

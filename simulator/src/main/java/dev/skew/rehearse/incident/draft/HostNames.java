@@ -61,14 +61,21 @@ final class HostNames {
   static boolean isHost(String word) {
     String name = shorten(word);
     int length = name.length();
-    if (length < 3 || length > 63 || !endsWithNumber(name)) {
+    if (length < 3 || length > 63 || !(endsWithNumber(name) || endsWithLetter(name))) {
       return false;
     }
     String first = PARTS.split(name, 2)[0];
     boolean isKnown = groupOf(name).isPresent() || MACHINES.contains(first);
     return name.indexOf('_') < 0
         && (isKnown
-            || ((first.length() >= 3 || name.indexOf('-') == 2) && !OTHER_THINGS.contains(first)));
+            || (endsWithNumber(name)
+                && (first.length() >= 3 || name.indexOf('-') == 2)
+                && !OTHER_THINGS.contains(first)));
+  }
+
+  /** As in etcd-a. */
+  private static boolean endsWithLetter(String name) {
+    return name.charAt(name.length() - 2) == '-';
   }
 
   private static boolean endsWithNumber(String name) {

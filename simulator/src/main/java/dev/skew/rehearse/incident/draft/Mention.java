@@ -21,11 +21,14 @@ record Mention(Rule rule, Clause clause, String objection) {
           """
           ends ended over clears cleared resolved resolves heals healed subsides subsided gone
           recovers recovered normal baseline stops stopped ceases ceased disappears disappeared
+          finishes finished completes completed
           """);
   private static final Set<String> USER_FACING =
       Words.of("login email password url dashboard download button ui css");
+  private static final Set<String> SERVER_TIMEOUTS = Words.of("election heartbeat lock lease");
   private static final Set<String> REPAIRED =
-      Words.of("fixed fixes fix repaired corrected removed reverted mitigated patched killed");
+      Words.of(
+          "fixed fixes fix repaired corrected removed reverted mitigated patched killed evicted");
 
   /**
    * Interprets a match in its clause: "packet loss stopped" is a recovery, and "no packet loss" is
@@ -52,12 +55,16 @@ record Mention(Rule rule, Clause clause, String objection) {
     }
     if (clause.hasAny(USER_FACING)
         && !rule.system().equals(Rule.SERVICE)
+        && !rule.topic().equals("load")
         && !clause.has(Token.HOST)) {
       return new Mention(meant, clause, "about the product, not its infrastructure");
     }
     if (clause.tokens().stream()
         .anyMatch(token -> !token.is(Token.SERVICE) && HostNames.isForeign(token.value()))) {
       return new Mention(meant, clause, "about a system that Skew does not simulate");
+    }
+    if (rule.topic().equals("timeout") && clause.hasAny(SERVER_TIMEOUTS)) {
+      return new Mention(meant, clause, "a server setting, which a run cannot change");
     }
     if (clause.word(clause.indexOf("full") - 1).matches("almost|nearly")
         || (rule.topic().equals("crash")

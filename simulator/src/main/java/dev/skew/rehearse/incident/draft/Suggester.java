@@ -127,7 +127,7 @@ final class Suggester {
   }
 
   private void consider(List<Mention> alternatives) {
-    for (Mention mention : alternatives) {
+    for (Mention mention : preferringRepair(alternatives)) {
       Optional<Target> target = targets.of(mention, readings.get(row));
       if (!mention.objection().isEmpty()) {
         notes.add(mention.objection());
@@ -142,6 +142,24 @@ final class Suggester {
         return;
       }
     }
+  }
+
+  /** "Reverted the BGP change" is also a rollback, but only one of its matches ends a fault. */
+  private List<Mention> preferringRepair(List<Mention> alternatives) {
+    Rule first = alternatives.get(0).rule();
+    if (first.isFault() || !first.template().isEmpty()) {
+      return alternatives;
+    }
+    return alternatives.stream()
+        .filter(
+            mention ->
+                targets
+                    .of(mention, readings.get(row))
+                    .filter(target -> !endedBy(mention.rule(), target).isEmpty())
+                    .isPresent())
+        .findFirst()
+        .map(List::of)
+        .orElse(alternatives);
   }
 
   private void fault(Mention mention, Target target) {
@@ -180,7 +198,9 @@ final class Suggester {
 
   /** Any fault can explain lag or errors, but a node that is down needs a fault of its own. */
   private static boolean explains(Event fault, Rule symptom, Target target) {
-    return !symptom.topic().equals("crash") || fault.target().overlaps(target);
+    boolean isDown =
+        symptom.topic().equals("crash") || (OUTAGES.contains(symptom.topic()) && target.isStated());
+    return !isDown || fault.target().overlaps(target);
   }
 
   private void respond(Mention mention, Target target) {
@@ -273,7 +293,9 @@ final class Suggester {
             event ->
                 event.topic().equals(mention.rule().after()) && event.target().overlaps(target));
     if (earlier.isEmpty()) {
-      notes.add("needs an earlier " + mention.rule().after() + " action");
+      Rule rule = mention.rule();
+      notes.add(
+          rule.ends().isEmpty() ? "needs an earlier " + rule.after() + " action" : NOTHING_TO_END);
     } else if (emit(
         mention, earlier.get().target().nodes().isEmpty() ? target : earlier.get().target())) {
       active.remove(earlier.get());

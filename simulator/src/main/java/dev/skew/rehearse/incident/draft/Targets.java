@@ -104,9 +104,9 @@ final class Targets {
     }
     if (rule.template().contains("{successor}")) {
       nodes = nodes.subList(nodes.size() - 1, nodes.size());
-      int from = clause.indexOf("from");
+      int from = Math.max(clause.indexOf("from"), clause.indexOf("off"));
       boolean isPredecessor =
-          hosts.size() == 1 && clause.word(from + 1).equals(Token.HOST) && from >= 0;
+          hosts.size() == 1 && from >= 0 && clause.indexOf(Token.HOST) > from && !clause.has("to");
       if (isPredecessor || nodes.contains(primary)) {
         return Optional.of(assumed(rule, Inventory.groupOf(nodes.get(0))));
       }

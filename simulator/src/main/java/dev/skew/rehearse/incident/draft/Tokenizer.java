@@ -55,7 +55,7 @@ final class Tokenizer {
       } else if (found.group("number") != null) {
         addNumber(found.group("number").replace(",", ""), found.group("unit"), tokens);
       } else if (found.group("address") != null) {
-        tokens.add(new Token(Token.HOST, found.group("address")));
+        addAddress(found.group("address"), tokens);
       } else if (found.group("status") != null) {
         tokens.add(new Token(Token.HTTP_ERROR, found.group()));
       } else if (found.group("mark") != null) {
@@ -71,6 +71,7 @@ final class Tokenizer {
             .toLowerCase(Locale.ROOT)
             .replace('\u2019', '\'')
             .replace('\u00a0', ' ')
+            .replaceAll("\\b(health|liveness|readiness) checks?", "probe")
             .replace("can't", "cannot")
             .replace("won't", "will not");
     String plain = SPELLED.matcher(lower).replaceAll(found -> respell(found.group()));
@@ -87,6 +88,14 @@ final class Tokenizer {
       case "a ", "an " -> "1 ";
       default -> word.endsWith("only") ? "readonly" : String.valueOf(NUMBERS.indexOf(word));
     };
+  }
+
+  /** In "db-1 (10.0.0.1)", the address is not a second host. */
+  private static void addAddress(String address, List<Token> tokens) {
+    Token last = tokens.isEmpty() ? null : tokens.get(tokens.size() - 1);
+    if (last == null || !last.is(Token.HOST) || Character.isDigit(last.value().charAt(0))) {
+      tokens.add(new Token(Token.HOST, address));
+    }
   }
 
   private static void addWord(String word, List<Token> tokens) {

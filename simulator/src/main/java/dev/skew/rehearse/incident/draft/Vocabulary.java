@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,7 @@ final class Vocabulary {
     return Collections.unmodifiableList(rules);
   }
 
-  /** The rules that match a clause, in order of precedence. */
+  /** The rules that match a clause, in the order of the file, except that symptoms come last. */
   List<Mention> find(Clause clause) {
     Map<Integer, Mention> found = new TreeMap<>();
     for (int position = 0; position < clause.tokens().size(); position++) {
@@ -96,7 +97,9 @@ final class Vocabulary {
                         entry.rule(), rule -> Mention.of(rules.get(rule), clause, matched)));
       }
     }
-    return List.copyOf(found.values());
+    return found.values().stream()
+        .sorted(Comparator.comparing(each -> each.rule().kind() == Rule.Kind.SYMPTOM))
+        .toList();
   }
 
   /** The topic of a command; empty if no rule suggests its kind. */
