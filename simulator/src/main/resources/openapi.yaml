@@ -1714,6 +1714,62 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
 
+  /api/incidents/{incident}/fit:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    post:
+      tags: [Incidents]
+      operationId: startIncidentFit
+      summary: Fit an incident to its metrics
+      description: |
+        Adjusts the times and sizes of the faults in the metrics dump, with up to 12 simulations in the background.
+        When it is done, the incident has a new revision that uses them. Deleting the fit does not undo that.
+      security: [{ server: [] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                seed: { type: integer, default: 1 }
+            examples:
+              usual:
+                summary: With the default seed
+                value: { seed: 1 }
+      responses:
+        "201":
+          description: It has started.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/IncidentFit" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+        "429": { $ref: "#/components/responses/TooMany" }
+    get:
+      tags: [Incidents]
+      operationId: getIncidentFit
+      summary: Get the latest fit
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: Its state, and its result once it is done.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/IncidentFit" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "404": { $ref: "#/components/responses/NotFound" }
+    delete:
+      tags: [Incidents]
+      operationId: deleteIncidentFit
+      summary: Stop or delete the fit
+      security: [{ server: [] }]
+      responses:
+        "204": { description: It is deleted. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
   /api/incidents/{incident}/what-if:
     parameters: [{ $ref: "#/components/parameters/incident" }]
     post:
@@ -2800,7 +2856,7 @@ components:
         nodes: { type: array, items: { type: string } }
         events:
           type: array
-          description: The rows of the timeline, except bare metric samples.
+          description: The rows of the timeline, except bare metric samples, and the faults that only the metrics show.
           items:
             type: object
             required: [row, datetime, offset, at, actor, message, place, command, status, reason]
@@ -2815,6 +2871,7 @@ components:
               command: { type: string, description: "Empty for an annotation." }
               status: { enum: [none, suggested, confirmed, given, metrics, removed] }
               reason: { type: string }
+              detected: { type: boolean, description: "A fault that only the metrics show. These are numbered after the rows." }
         firstPage: { type: [integer, "null"], description: "The first row that seems to report a page." }
         changes:
           type: array
@@ -2828,6 +2885,7 @@ components:
               description: { type: string }
               response: { type: boolean, description: "A what-if comparison moves it by default." }
         findings: { type: array, items: { type: string }, description: "Faults found in the metrics dump." }
+        fit: { $ref: "#/components/schemas/IncidentFitResult" }
         warnings: { type: array, items: { type: string } }
         scenario: { type: string, description: "The scenario file." }
         drill: { type: string, description: "The scenario file of a drill, or empty without a fault. Start it with `POST /api/sandboxes`." }
@@ -2853,6 +2911,33 @@ components:
                   properties:
                     at: { $ref: "#/components/schemas/Seconds" }
                     value: { type: [number, "null"] }
+    IncidentFitResult:
+      type: [object, "null"]
+      description: Null until the incident has been fitted to its metrics.
+      required: [initialError, error, runs, faults]
+      properties:
+        initialError: { type: number, description: "The error before fitting, from 0 to 1." }
+        error: { type: number }
+        runs: { type: integer }
+        faults:
+          type: array
+          description: One per finding.
+          items:
+            type: object
+            required: [start, end, size]
+            properties:
+              start: { type: string }
+              end: { type: [string, "null"] }
+              size: { type: number, description: "The latency, delay or clock step in seconds; otherwise 0." }
+    IncidentFit:
+      type: object
+      required: [state, percent, outdated, error, result]
+      properties:
+        state: { enum: [none, running, done, failed] }
+        percent: { type: integer }
+        outdated: { type: boolean, description: "Always false." }
+        error: { type: string, description: "Empty unless it failed." }
+        result: { $ref: "#/components/schemas/IncidentFitResult" }
     IncidentReplay:
       type: object
       required: [state, percent, outdated, error, result]

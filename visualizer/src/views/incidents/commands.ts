@@ -3,7 +3,10 @@ import type { Incident } from "./incidents";
 /** Common faults and repairs for the nodes of a scenario. Any other command can be typed. */
 export function commandExamples({ nodes, events }: Incident, row: number): string[] {
   const servers = nodes.filter((node) => !node.startsWith("client-"));
-  const faults = events.filter((each) => each.row < row && each.command.startsWith("chaos "));
+  const isDetected = events.some((each) => each.row === row && each.detected);
+  const faults = events.filter(
+    (each) => !isDetected && each.row < row && each.command.startsWith("chaos "),
+  );
   return [
     ...faults.map((each) => `end row-${each.row + 1}`),
     "chaos network heal",

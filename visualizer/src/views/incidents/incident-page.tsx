@@ -2,10 +2,10 @@ import { Button, Tabs } from "@mantine/core";
 import { Link } from "wouter";
 import { useStart } from "../../state/start";
 import { useEditing } from "../../state/written-scenario";
-import { Panel } from "../../widgets/panel";
 import { TokenForm } from "../../widgets/token-form";
 import { Trouble } from "../../widgets/trouble";
 import { EventTable } from "./event-table";
+import { Findings } from "./findings";
 import { type Incident, useExport, useIncident } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure, Warnings } from "./messages";
@@ -34,13 +34,7 @@ export function IncidentPage({ id }: { id: string }) {
       <Header incident={incident} />
       <Warnings lines={incident.warnings} />
       {incident.events.length > 0 && <EventTable incident={incident} />}
-      {incident.findings.length > 0 && (
-        <Panel title="Found in the metrics">
-          {incident.findings.map((finding, i) => (
-            <p key={i}>{finding}</p>
-          ))}
-        </Panel>
-      )}
+      {incident.findings.length > 0 && <Findings incident={incident} />}
       <Tabs defaultValue="replay" classNames={{ panel: styles.tab ?? "" }}>
         <Tabs.List>
           <Tabs.Tab value="replay">Replay</Tabs.Tab>

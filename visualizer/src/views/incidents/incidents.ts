@@ -10,6 +10,7 @@ export type Curve = Schema<"IncidentCurve">;
 export type Decision = Order<"/api/incidents/{incident}/decisions">["decisions"][number];
 
 interface Statuses {
+  fit: Schema<"IncidentFit">;
   replay: Schema<"IncidentReplay">;
   "what-if": Schema<"IncidentWhatIf">;
   rules: Schema<"IncidentRules">;

@@ -73,11 +73,13 @@ export function RuleCheck({ incident }: { incident: Incident }) {
             }}
           >
             <option value="">None: compare with the built-in rules</option>
-            {incident.events.map((event) => (
-              <option key={event.row} value={event.row}>
-                {eventTime(event)} {event.message.slice(0, MAX_OPTION_LENGTH)}
-              </option>
-            ))}
+            {incident.events
+              .filter(({ detected }) => !detected)
+              .map((event) => (
+                <option key={event.row} value={event.row}>
+                  {eventTime(event)} {event.message.slice(0, MAX_OPTION_LENGTH)}
+                </option>
+              ))}
           </NativeSelect>
           <Button
             size="xs"

@@ -47,7 +47,7 @@ final class IncidentEndpoints {
 
   record DecisionOrder(@Nullable List<Incidents.@Nullable Decision> decisions) {}
 
-  record ReplayOrder(@Nullable Long seed) {}
+  record SeedOrder(@Nullable Long seed) {}
 
   record WhatIfOrder(
       @Nullable String sooner, @Nullable List<String> changes, @Nullable Long seed) {}
@@ -92,7 +92,8 @@ final class IncidentEndpoints {
                     Access.SERVER,
                     call -> empty(() -> incidents.delete(id(call)))),
                 post("decisions", DecisionOrder.class, StatusCodes.OK, this::decide),
-                post("replay", ReplayOrder.class, StatusCodes.CREATED, this::replay),
+                post("replay", SeedOrder.class, StatusCodes.CREATED, this::replay),
+                post("fit", SeedOrder.class, StatusCodes.CREATED, this::fit),
                 post("what-if", WhatIfOrder.class, StatusCodes.CREATED, this::whatIf),
                 post("rules", RulesOrder.class, StatusCodes.CREATED, this::checkRules),
                 new Endpoint(GET, INCIDENT + "/report", Access.SERVER, this::report)));
@@ -136,8 +137,12 @@ final class IncidentEndpoints {
         id, Problem.required(order.decisions(), "decisions", "a list of rows and their commands"));
   }
 
-  private String replay(String id, ReplayOrder order) {
+  private String replay(String id, SeedOrder order) {
     return incidents.replay(id, seed(order.seed()));
+  }
+
+  private String fit(String id, SeedOrder order) {
+    return incidents.fit(id, seed(order.seed()));
   }
 
   private String whatIf(String id, WhatIfOrder order) {

@@ -4,7 +4,8 @@ package dev.skew.serve.incident;
 public enum AnalysisKind {
   REPLAY("replay"),
   WHAT_IF("what-if"),
-  RULES("rules");
+  RULES("rules"),
+  FIT("fit");
 
   private final String key;
 

@@ -5,11 +5,14 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentDocument.Event;
 import dev.skew.serve.incident.IncidentDocument.ScenarioChange;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,26 +37,31 @@ record IncidentBuilder(Function<String, Scenario> parser) {
   /** What the scenario does for a row. */
   private record Use(String command, String status, String reason) {}
 
-  private record Header(String id, String name, int revision, boolean isBuiltIn) {}
+  private record Header(
+      String id, String name, int revision, boolean isBuiltIn, @Nullable FitResult fit) {}
 
   private record Texts(String scenario, String drill, List<String> warnings) {}
 
-  /** Applies the user's command for each decided row; an empty one removes the suggestion. */
-  Built drafted(String id, int revision, IncidentSource source, Map<Integer, String> decisions) {
-    IncidentSource.Content content = source.read();
-    Draft draft = draft(content, decisions);
+  Built drafted(String id, int revision, IncidentSource.Content content, Edits edits) {
+    Analysis metrics = content.metrics();
+    List<Finding> findings = metrics == null ? List.of() : edits.findings(metrics);
+    Draft draft = draft(content, edits.commands(), findings);
     Timeline timeline = content.timeline();
     String yaml = draft.yaml();
     Incident incident =
-        new Incident(
-            timeline, clock(timeline, draft::virtualNanos), parser.apply(yaml), content.metrics());
+        new Incident(timeline, clock(timeline, draft::virtualNanos), parser.apply(yaml), metrics);
     List<String> warnings = new ArrayList<>(content.warnings());
     warnings.addAll(draft.warnings());
     List<Draft.Step> steps = draft.steps();
+    List<Event> events =
+        new ArrayList<>(
+            events(incident, row -> use(steps.get(row), edits.commands().containsKey(row))));
+    events.addAll(detected(incident, findings, edits.commands()));
+    events.sort(Comparator.comparingDouble(Event::at));
     return build(
-        new Header(id, content.name(), revision, false),
+        new Header(id, content.name(), revision, false, edits.fit()),
         incident,
-        row -> use(steps.get(row), decisions.containsKey(row)),
+        events,
         new Texts(yaml, draft.hasFaults() ? draft.drillYaml() : "", warnings));
   }
 
@@ -63,10 +71,11 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         clock(
             timeline,
             row -> given.toVirtualNanos().applyAsLong(timeline.rows().get(row).offsetNanos()));
+    Incident incident = new Incident(timeline, clock, parser.apply(given.scenarioText()), null);
     return build(
-        new Header(given.name(), given.name(), revision(given), true),
-        new Incident(timeline, clock, parser.apply(given.scenarioText()), null),
-        row -> new Use("", "none", ""),
+        new Header(given.name(), given.name(), revision(given), true, null),
+        incident,
+        events(incident, row -> new Use("", "none", "")),
         new Texts(given.scenarioText(), given.scenarioText(), List.of()));
   }
 
@@ -75,19 +84,29 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     return given.scenarioText().hashCode() & Integer.MAX_VALUE;
   }
 
-  private static Draft draft(IncidentSource.Content content, Map<Integer, String> decisions) {
-    for (int row : decisions.keySet()) {
-      if (row < 0 || row >= content.timeline().rows().size()) {
-        throw IncidentException.invalid("the timeline has no row " + row);
-      }
-    }
+  /** Applies the user's commands, which are numbered as in {@link Edits}. */
+  static Draft draft(
+      IncidentSource.Content content, Map<Integer, String> commands, List<Finding> findings) {
+    int rows = content.timeline().rows().size();
+    Map<Integer, String> ofRows = new HashMap<>();
+    Map<Integer, String> ofFindings = new HashMap<>();
+    commands.forEach(
+        (row, command) -> {
+          if (row < 0 || row >= rows + findings.size()) {
+            throw IncidentException.invalid("the timeline has no row " + row);
+          } else if (row < rows) {
+            ofRows.put(row, command);
+          } else {
+            ofFindings.put(row - rows, command);
+          }
+        });
     try {
       Draft draft = Draft.of(content.timeline()).named(content.name());
       Analysis metrics = content.metrics();
       if (metrics != null) {
-        draft = draft.withMetrics(metrics, metrics.findings());
+        draft = draft.withMetrics(metrics, findings, ofFindings);
       }
-      return draft.withCommands(decisions);
+      return draft.withCommands(ofRows);
     } catch (IllegalArgumentException e) {
       throw IncidentException.invalid(String.valueOf(e.getMessage()));
     }
@@ -108,7 +127,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     return new IncidentClock(rows);
   }
 
-  private static Built build(Header header, Incident incident, IntFunction<Use> uses, Texts texts) {
+  private static Built build(Header header, Incident incident, List<Event> events, Texts texts) {
     Scenario scenario = incident.scenario();
     Analysis metrics = incident.metrics();
     List<String> warnings = new ArrayList<>(texts.warnings());
@@ -127,10 +146,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             Documents.seconds(scenario.duration().toNanos()),
             incident.clock().isCompressed(),
             scenario.topology().nodes().stream().map(node -> node.id().name()).toList(),
-            IntStream.range(0, incident.timeline().rows().size())
-                .filter(row -> Incident.isEvent(incident.row(row)))
-                .mapToObj(row -> event(incident, row, uses.apply(row)))
-                .toList(),
+            events,
             incident.firstPageRow().stream().boxed().findFirst().orElse(null),
             changes(incident),
             metrics == null
@@ -138,6 +154,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
                 : metrics.findings().stream()
                     .map(each -> each.start() + " " + each.summary() + ": " + each.evidence())
                     .toList(),
+            header.fit(),
             capped(warnings),
             texts.scenario(),
             texts.drill()));
@@ -157,6 +174,13 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             .orElse(null);
   }
 
+  private static List<Event> events(Incident incident, IntFunction<Use> uses) {
+    return IntStream.range(0, incident.timeline().rows().size())
+        .filter(row -> Incident.isEvent(incident.row(row)))
+        .mapToObj(row -> event(incident, row, uses.apply(row)))
+        .toList();
+  }
+
   private static Event event(Incident incident, int index, Use use) {
     Row row = incident.row(index);
     Instant datetime = row.datetime();
@@ -170,7 +194,39 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         row.file() + ":" + row.line(),
         use.command(),
         use.status(),
-        use.reason());
+        use.reason(),
+        false);
+  }
+
+  /** The findings that no row describes. */
+  private static List<Event> detected(
+      Incident incident, List<Finding> findings, Map<Integer, String> commands) {
+    Scenario scenario = incident.scenario();
+    List<Event> events = new ArrayList<>();
+    for (int index = 0; index < findings.size(); index++) {
+      Finding finding = findings.get(index);
+      String id = Draft.findingId(index);
+      int row = incident.timeline().rows().size() + index;
+      String chosen = commands.get(row);
+      if ("".equals(chosen)
+          || scenario.timeline().stream().anyMatch(each -> each.id().equals(id))) {
+        long atNanos = Duration.between(scenario.start(), finding.start()).toNanos();
+        events.add(
+            new Event(
+                row,
+                finding.start().toString(),
+                Documents.seconds(incident.clock().offsetNanos(atNanos)),
+                Documents.seconds(atNanos),
+                "metrics",
+                finding.summary(),
+                "",
+                chosen == null ? finding.command() : chosen,
+                chosen == null ? "metrics" : chosen.isEmpty() ? "removed" : "confirmed",
+                "",
+                true));
+      }
+    }
+    return events;
   }
 
   private static List<ScenarioChange> changes(Incident incident) {

@@ -21,11 +21,16 @@ record IncidentDocument(
     @Nullable Integer firstPage,
     List<ScenarioChange> changes,
     List<String> findings,
+    @Nullable FitResult fit,
     List<String> warnings,
     String scenario,
     String drill) {
 
-  /** A row of the timeline, and the command that it has in the scenario. */
+  /**
+   * A row of the timeline, and the command that it has in the scenario.
+   *
+   * @param detected whether it is a fault that only the metrics show
+   */
   record Event(
       int row,
       @Nullable String datetime,
@@ -36,7 +41,8 @@ record IncidentDocument(
       String place,
       String command,
       String status,
-      String reason) {}
+      String reason,
+      boolean detected) {}
 
   record ScenarioChange(String id, double at, String description, boolean response) {}
 }

@@ -3,7 +3,11 @@ package dev.skew.serve.incident;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
+import dev.skew.rehearse.incident.fit.Fitter;
+import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.incident.IncidentBuilder.Built;
 import dev.skew.serve.incident.IncidentException.Kind;
 import dev.skew.serve.incident.IncidentStore.Input;
@@ -16,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -43,8 +46,6 @@ public final class Incidents implements AutoCloseable {
 
   /** A new incident. */
   public record Created(String id, String document) {}
-
-  private record Decisions(Map<Integer, String> commands) {}
 
   private record Listing(List<IncidentStore.Summary> incidents, List<BuiltIn> builtIn) {}
 
@@ -76,8 +77,8 @@ public final class Incidents implements AutoCloseable {
 
   public Created create(IncidentSource source) {
     String id = UUID.randomUUID().toString().replace("-", "").substring(0, 10);
-    IncidentDocument document = builder.drafted(id, 1, source, Map.of()).document();
-    Input input = new Input(1, Documents.write(source), Documents.write(new Decisions(Map.of())));
+    IncidentDocument document = builder.drafted(id, 1, source.read(), Edits.NONE).document();
+    Input input = new Input(1, Documents.write(source), Documents.write(Edits.NONE));
     String json = Documents.write(document);
     if (!store.create(id, document.name(), input, json, maxIncidents)) {
       throw new IncidentException(
@@ -103,19 +104,26 @@ public final class Incidents implements AutoCloseable {
 
   /** Applies all decisions or none, and returns the incident. */
   public String decide(String id, List<@Nullable Decision> decisions) {
-    requireStored(id);
-    Input input = store.input(id).orElseThrow(() -> unknown(id));
-    Map<Integer, String> commands = commands(input);
-    for (Decision each : decisions) {
-      if (each == null || each.row() == null) {
-        throw IncidentException.invalid("decisions: each entry requires a row");
-      }
-      commands.compute(each.row(), (row, before) -> checked(each.command()));
-    }
+    return edit(
+        id,
+        before -> {
+          Edits edits = before;
+          for (Decision each : decisions) {
+            if (each == null || each.row() == null) {
+              throw IncidentException.invalid("decisions: each entry requires a row");
+            }
+            edits = edits.withCommand(each.row(), checked(each.command()));
+          }
+          return edits;
+        });
+  }
+
+  private String edit(String id, UnaryOperator<Edits> change) {
+    Input input = stored(id);
+    Edits edits = change.apply(edits(input));
     int revision = input.revision() + 1;
-    String json =
-        Documents.write(builder.drafted(id, revision, source(input), commands).document());
-    if (!store.revise(id, revision, Documents.write(new Decisions(commands)), json)) {
+    String json = Documents.write(builder.drafted(id, revision, content(input), edits).document());
+    if (!store.revise(id, revision, Documents.write(edits), json)) {
       throw new IncidentException(Kind.CONFLICT, "the incident changed meanwhile; try again");
     }
     return json;
@@ -127,6 +135,33 @@ public final class Incidents implements AutoCloseable {
           "a command must be one line of at most " + MAX_COMMAND_LENGTH + " characters");
     }
     return command == null ? null : command.strip();
+  }
+
+  /** Fits the faults in the metrics, and then changes the incident to use their times and sizes. */
+  public String fit(String id, long seed) {
+    Input input = stored(id);
+    IncidentSource.Content content = content(input);
+    Analysis metrics = content.metrics();
+    if (metrics == null || metrics.findings().isEmpty()) {
+      throw IncidentException.invalid(
+          "there is nothing to fit; import the incident with a metrics dump that shows a fault");
+    }
+    Map<Integer, String> commands = edits(input).commands();
+    Function<List<Finding>, Scenario> scenario =
+        findings -> IncidentBuilder.draft(content, commands, findings).scenario();
+    Function<SimulationRunner, Object> compute =
+        runner -> {
+          FitResult result =
+              FitResult.of(Fitter.fit(metrics, scenario, seed, Fitter.DEFAULT_RUNS, runner));
+          edit(id, edits -> edits.withFit(result));
+          return result;
+        };
+    queue.submit(
+        id,
+        input.revision(),
+        AnalysisKind.FIT,
+        new AnalysisQueue.Task(Fitter.DEFAULT_RUNS, compute));
+    return status(id, AnalysisKind.FIT);
   }
 
   public String replay(String id, long seed) {
@@ -178,7 +213,7 @@ public final class Incidents implements AutoCloseable {
                     new Status(
                         found.state(),
                         found.percent(),
-                        found.revision() != revision,
+                        kind != AnalysisKind.FIT && found.revision() != revision,
                         found.state().equals(IncidentStore.FAILED) ? found.body() : "",
                         found.state().equals(IncidentStore.DONE)
                             ? new RawValue(found.body())
@@ -216,8 +251,8 @@ public final class Incidents implements AutoCloseable {
     if (builtIn.isPresent()) {
       return builtIn.get();
     }
-    Input input = store.input(id).orElseThrow(() -> unknown(id));
-    return builder.drafted(id, input.revision(), source(input), commands(input));
+    Input input = stored(id);
+    return builder.drafted(id, input.revision(), content(input), edits(input));
   }
 
   private int revision(String id) {
@@ -227,12 +262,17 @@ public final class Incidents implements AutoCloseable {
         .orElseThrow(() -> unknown(id));
   }
 
-  private static IncidentSource source(Input input) {
-    return Documents.read(input.source(), IncidentSource.class);
+  private Input stored(String id) {
+    requireStored(id);
+    return store.input(id).orElseThrow(() -> unknown(id));
   }
 
-  private static Map<Integer, String> commands(Input input) {
-    return new TreeMap<>(Documents.read(input.decisions(), Decisions.class).commands());
+  private static IncidentSource.Content content(Input input) {
+    return Documents.read(input.source(), IncidentSource.class).read();
+  }
+
+  private static Edits edits(Input input) {
+    return Documents.read(input.decisions(), Edits.class);
   }
 
   private static Optional<BuiltInIncident> builtIn(String id) {

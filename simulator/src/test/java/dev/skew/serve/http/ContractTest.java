@@ -147,6 +147,7 @@ class ContractTest {
         .filter(call -> !call.path().endsWith("/events"))
         .filter(call -> !call.operation().get("responses").has("101"))
         .map(call -> call.path().equals("/api/recordings") ? withRecording(call) : call)
+        .map(call -> call.path().endsWith("/fit") ? withMetrics(call) : call)
         .map(call -> call.method().equals("DELETE") ? ofItsOwn(call) : call)
         .map(call -> DynamicTest.dynamicTest(call.route() + " " + call.body(), () -> check(call)));
   }
@@ -162,6 +163,13 @@ class ContractTest {
   /** So that there is a result to be as described. */
   private void waitFor(String work) {
     server.awaitJob(work);
+  }
+
+  private DocumentedCall withMetrics(DocumentedCall call) {
+    String body = Bodies.text(Map.of("metrics", IncidentEndpointsTest.metricsFile()));
+    String path =
+        "/api/incidents/" + server.post("/api/incidents", body).get("id").asText() + "/fit";
+    return new DocumentedCall(call.route(), call.method(), path, call.body(), call.operation());
   }
 
   private DocumentedCall withRecording(DocumentedCall call) {

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.rehearse.incident.metrics.SimulatedIncident;
 import dev.skew.testkit.Poll;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,7 @@ final class IncidentEndpointsTest {
             List.of(incident + "/what-if", "{'sooner': 'soon'}", "sooner: "),
             List.of(incident + "/what-if", "{'sooner': '1m', 'changes': []}", "no action"),
             List.of(incident + "/what-if", "{'sooner': '1m', 'changes': ['x']}", "unknown ID"),
+            List.of(incident + "/fit", "{}", "nothing to fit"),
             List.of(incident + "/rules", "{'rules': 'groups: 5'}", "invalid rules"));
 
     for (List<String> each : cases) {
@@ -176,22 +178,7 @@ final class IncidentEndpointsTest {
 
   @Test
   void aMetricsDumpGivesTheFaultAndTheRecordedCurves() {
-    StringBuilder dump = new StringBuilder();
-    for (String metric : List.of("up", "etcd_server_has_leader")) {
-      for (int node = 0; node < 3; node++) {
-        for (int at = 0; at <= 150; at += 5) {
-          boolean isUp = node != 2 || at < 60 || at > 100;
-          if (isUp || metric.equals("up")) {
-            dump.append(
-                "%s{job=\"etcd\",instance=\"etcd-%d:2379\"} %d %d\n"
-                    .formatted(metric, node, isUp ? 1 : 0, 1_709_649_000 + at));
-          }
-        }
-      }
-    }
-    var file = Map.of("name", "dump.om", "text", dump + "# EOF\n");
-
-    JsonNode incident = server.post(INCIDENTS, Bodies.text(Map.of("metrics", file)));
+    JsonNode incident = server.post(INCIDENTS, Bodies.text(Map.of("metrics", metricsFile())));
 
     assertThat(incident.at("/findings/0").asText()).as("%s", incident).contains("etcd-2");
     String replay = INCIDENTS + "/" + incident.get("id").asText() + "/replay";
@@ -201,6 +188,46 @@ final class IncidentEndpointsTest {
     for (JsonNode line : lines) {
       assertThat(line.findValues("value")).extracting(JsonNode::asInt).containsSubsequence(1, 0, 1);
     }
+  }
+
+  @Test
+  void aFaultThatOnlyTheMetricsShowIsChangedAndRemovedLikeARow() {
+    JsonNode created = server.post(INCIDENTS, Bodies.text(Map.of("metrics", metricsFile())));
+    String incident = INCIDENTS + "/" + created.get("id").asText();
+    assertThat(created.at("/events/0/command").asText()).endsWith("--nodes etcd-2");
+
+    JsonNode changed = decide(incident, "\"chaos network partition --nodes etcd-2\"");
+
+    assertThat(changed.get("changes").findValuesAsText("description"))
+        .contains("end of chaos network partition --nodes etcd-2");
+    assertThat(decide(incident, "\"end row-1\"").get("detail").asText()).contains("one chaos");
+    assertThat(decide(incident, "\"chaos node crash --nodes etcd-9\"").get("detail").asText())
+        .contains("etcd-9");
+    JsonNode removed = decide(incident, "\"\"");
+    assertThat(removed.at("/events/0/status").asText()).isEqualTo("removed");
+    assertThat(removed.get("changes")).isEmpty();
+    assertThat(decide(incident, "null").get("events")).isEqualTo(created.get("events"));
+  }
+
+  @Test
+  void fittingChangesTheIncidentToTheFittedSize() {
+    String dump =
+        SimulatedIncident.export(
+            SimulatedIncident.cluster("etcd", 3, 10)
+                + "duration: 200s\ntimeline: [{ at: 80s, for: 80s, fault: chaos node disk"
+                + " --fault slow --latency 100ms --nodes etcd-1 }]",
+            7);
+    var file = Map.of("name", "dump.om", "text", dump);
+    JsonNode created = server.post(INCIDENTS, Bodies.text(Map.of("metrics", file)));
+    String incident = INCIDENTS + "/" + created.get("id").asText();
+
+    JsonNode fit = analyze(server, incident + "/fit", Map.of());
+
+    JsonNode fitted = server.get(incident);
+    assertThat(fit.get("error").asDouble()).isLessThan(fit.get("initialError").asDouble());
+    assertThat(fit.at("/faults/0/size").asDouble()).isBetween(0.08, 0.12);
+    assertThat(fitted.get("fit")).isEqualTo(fit);
+    assertThat(fitted.get("changes")).isNotEqualTo(created.get("changes"));
   }
 
   @Test
@@ -246,6 +273,24 @@ final class IncidentEndpointsTest {
       assertThat(second.ask("GET", incident + "/replay", "", "").statusCode()).isEqualTo(404);
       assertThat(second.get(INCIDENTS).get("incidents")).isEmpty();
     }
+  }
+
+  /** etcd-2 misses its scrapes from 60 to 100 seconds. */
+  static Map<String, String> metricsFile() {
+    StringBuilder dump = new StringBuilder();
+    for (String metric : List.of("up", "etcd_server_has_leader")) {
+      for (int node = 0; node < 3; node++) {
+        for (int at = 0; at <= 150; at += 5) {
+          boolean isUp = node != 2 || at < 60 || at > 100;
+          if (isUp || metric.equals("up")) {
+            dump.append(
+                "%s{job=\"etcd\",instance=\"etcd-%d:2379\"} %d %d\n"
+                    .formatted(metric, node, isUp ? 1 : 0, 1_709_649_000 + at));
+          }
+        }
+      }
+    }
+    return Map.of("name", "dump.om", "text", dump + "# EOF\n");
   }
 
   private static String body(String timeline) {

@@ -2,26 +2,58 @@ package dev.skew.serve.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
+import dev.skew.serve.journal.PostgresServer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class IncidentStoreTest {
 
   @Test
-  void onlyTheLatestJobReportsAndASilentOneFails(@TempDir Path folder) throws JournalException {
-    JournalSettings journal =
-        JournalSettings.from(
-            ConfigFactory.parseMap(Map.of("skew.journal.folder", folder.toString()))
-                .withFallback(ConfigFactory.load()));
+  void storesInSqlite(@TempDir Path folder) throws JournalException {
+    assertStoresIncidents(JournalSettings.file(folder));
+    assertOnlyTheLatestJobReports(JournalSettings.file(folder));
+  }
+
+  @Test
+  void storesInPostgres(@TempDir Path folder) throws Exception {
+    try (PostgresServer server = PostgresServer.in(folder)) {
+      JournalSettings journal =
+          JournalSettings.postgres(
+              server.url("postgres"), PostgresServer.USER, PostgresServer.PASSWORD);
+
+      assertStoresIncidents(journal);
+      assertOnlyTheLatestJobReports(journal);
+    }
+  }
+
+  private static void assertStoresIncidents(JournalSettings journal) throws JournalException {
+    JournalSchema.prepare(journal);
+    IncidentStore store = new IncidentStore(journal, Clock.systemUTC());
+    IncidentStore.Input input = new IncidentStore.Input(1, "source", "{}");
+
+    assertThat(store.create("a", "St\u00f6rung\0", input, "first", 1)).isTrue();
+    assertThat(store.create("b", "past the limit", input, "first", 1)).isFalse();
+    assertThat(store.revise("a", 2, "edits", "second")).isTrue();
+    assertThat(store.revise("a", 2, "late", "late")).isFalse();
+
+    assertThat(store.list())
+        .extracting(IncidentStore.Summary::name)
+        .containsExactly("St\u00f6rung ");
+    assertThat(store.input("a")).contains(new IncidentStore.Input(2, "source", "edits"));
+    assertThat(store.document("a")).contains("second");
+    assertThat(store.delete("a")).isTrue();
+    assertThat(store.list()).isEmpty();
+  }
+
+  private static void assertOnlyTheLatestJobReports(JournalSettings journal)
+      throws JournalException {
     JournalSchema.prepare(journal);
     Clock clock = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
     IncidentStore store = new IncidentStore(journal, clock);

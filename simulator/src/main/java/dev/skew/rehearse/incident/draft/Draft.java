@@ -67,6 +67,11 @@ public final class Draft {
     return Commands.id(row, 0);
   }
 
+  /** The ID of the timeline entry for a finding that no row describes. */
+  public static String findingId(int index) {
+    return "metrics-" + (index + 1);
+  }
+
   /**
    * The virtual time of a timeline's offset 0 in a scenario that was drafted from it; 0 in any
    * other. A draft is recognized by its description or by the IDs of its entries.
@@ -127,7 +132,13 @@ public final class Draft {
    * @param findings those of the analysis, or fitted ones
    */
   public Draft withMetrics(Analysis analysis, List<Finding> findings) {
-    return build(inputs.with(Metrics.of(analysis, findings, inputs.timeline())));
+    return withMetrics(analysis, findings, Map.of());
+  }
+
+  /** Also replaces the commands of findings that no row describes, by index. Empty removes one. */
+  public Draft withMetrics(
+      Analysis analysis, List<Finding> findings, Map<Integer, String> commands) {
+    return build(inputs.with(Metrics.of(analysis, findings, commands, inputs.timeline())));
   }
 
   private static Draft build(Inputs inputs) {
@@ -149,7 +160,10 @@ public final class Draft {
     int row = index < 0 ? -1 : ScenarioText.inOrder(plan).get(index).row();
     if (row < 0) {
       throw new IllegalArgumentException(
-          "cannot draft a scenario: " + problem.path() + ": " + problem.message());
+          index >= 0
+              ? "cannot run `%s`: %s"
+                  .formatted(ScenarioText.inOrder(plan).get(index).command(), problem.message())
+              : "cannot draft a scenario: " + problem.path() + ": " + problem.message());
     }
     if (plan.decisions().get(row).origin() == Origin.CONFIRMED) {
       throw new IllegalArgumentException(problem.message());

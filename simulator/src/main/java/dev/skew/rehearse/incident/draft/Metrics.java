@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Decision.Part;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.ClusterDescription;
 import dev.skew.rehearse.incident.metrics.Finding;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,8 +22,14 @@ import java.util.stream.Stream;
  *
  * @param start the instant of offset 0
  * @param isAligned whether the timeline has timestamps; otherwise its start is assumed
+ * @param chosen by index, the user's command for a finding that no row describes; can be empty
  */
-record Metrics(Analysis analysis, List<Finding> findings, Instant start, boolean isAligned) {
+record Metrics(
+    Analysis analysis,
+    List<Finding> findings,
+    Instant start,
+    boolean isAligned,
+    Map<Integer, String> chosen) {
 
   /** Commands of rows this far outside the recorded period are still part of the run. */
   private static final long MARGIN = Duration.ofHours(1).toNanos();
@@ -29,7 +37,8 @@ record Metrics(Analysis analysis, List<Finding> findings, Instant start, boolean
   private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
   /** Rows that have only offsets start with the first fault in the metrics. */
-  static Metrics of(Analysis analysis, List<Finding> findings, Timeline timeline) {
+  static Metrics of(
+      Analysis analysis, List<Finding> findings, Map<Integer, String> chosen, Timeline timeline) {
     Instant assumed =
         analysis.findings().stream().findFirst().map(Finding::start).orElse(analysis.start());
     Instant start = timeline.start().orElse(assumed);
@@ -42,7 +51,22 @@ record Metrics(Analysis analysis, List<Finding> findings, Instant start, boolean
         analysis,
         List.copyOf(findings),
         start,
-        timeline.start().isPresent() || timeline.rows().isEmpty());
+        timeline.start().isPresent() || timeline.rows().isEmpty(),
+        Map.copyOf(chosen));
+  }
+
+  /** The command for a finding that no row describes; empty if the user removed it. */
+  Optional<Part> part(int index) {
+    Finding finding = findings.get(index);
+    String text = chosen.get(index);
+    if (text == null) {
+      return Optional.of(new Part(finding.command(), finding.kind().isAction(), false));
+    }
+    List<Part> parts = Decision.written(text, Draft.Origin.CONFIRMED).parts();
+    if (parts.size() > 1 || Commands.isEnd(text)) {
+      throw new IllegalArgumentException("a fault in the metrics takes one chaos command");
+    }
+    return parts.stream().findFirst();
   }
 
   long offset(Instant time) {

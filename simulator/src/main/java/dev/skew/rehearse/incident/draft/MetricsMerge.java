@@ -163,17 +163,11 @@ final class MetricsMerge {
     for (Finding finding : unpaired) {
       if (written.stream()
           .noneMatch(entry -> isConcurrent(entry, finding) && isSame(entry, finding))) {
-        String id = "metrics-" + (metrics.findings().indexOf(finding) + 1);
-        merged.add(
-            timed(
-                new Entry(
-                    id,
-                    -1,
-                    new Part(finding.command(), finding.kind().isAction(), false),
-                    0,
-                    null,
-                    ""),
-                finding));
+        int index = metrics.findings().indexOf(finding);
+        metrics
+            .part(index)
+            .map(part -> new Entry(Draft.findingId(index), -1, part, 0, null, ""))
+            .ifPresent(entry -> merged.add(timed(entry, finding)));
       }
     }
     return merged;
@@ -187,6 +181,7 @@ final class MetricsMerge {
         finding
             .duration()
             .filter(any -> Commands.canEnd(entry.command()))
+            .filter(any -> Commands.withoutDuration(entry.command()).equals(entry.command()))
             .map(length -> new Entry.End(atNanos + length.toNanos(), isAction))
             .orElse(
                 stated != null && !metrics.covers(stated.atNanos()) && stated.atNanos() > atNanos

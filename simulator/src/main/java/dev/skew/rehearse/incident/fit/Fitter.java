@@ -5,6 +5,8 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.Units;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,20 +36,26 @@ public final class Fitter {
   private final Analysis analysis;
   private final List<Finding> detected;
   private final Function<List<Finding>, Scenario> scenario;
+  private final SimulationRunner runner;
   private final long seed;
   private final long maxRuns;
   private final Set<List<Finding>> tried = new HashSet<>();
   private Trial best;
 
   private Fitter(
-      Analysis analysis, Function<List<Finding>, Scenario> scenario, long seed, int maxRuns) {
+      Analysis analysis,
+      Function<List<Finding>, Scenario> scenario,
+      long seed,
+      int maxRuns,
+      SimulationRunner runner) {
+    this.runner = runner;
     this.analysis = analysis;
     this.detected = analysis.findings();
     this.scenario = scenario;
     this.seed = seed;
     Scenario first = scenario.apply(detected);
     this.maxRuns = Math.min(maxRuns, MAX_VIRTUAL_TIME.dividedBy(first.duration()));
-    this.best = Trial.run(analysis, detected, first, seed);
+    this.best = Trial.run(analysis, detected, first, seed, runner);
     tried.add(detected);
   }
 
@@ -59,7 +67,17 @@ public final class Fitter {
    */
   public static Fit fit(
       Analysis analysis, Function<List<Finding>, Scenario> scenario, long seed, int maxRuns) {
-    return new Fitter(analysis, scenario, seed, maxRuns).fit();
+    return fit(analysis, scenario, seed, maxRuns, new Simulation());
+  }
+
+  /** Fits with a runner that can limit or stop the simulations. */
+  public static Fit fit(
+      Analysis analysis,
+      Function<List<Finding>, Scenario> scenario,
+      long seed,
+      int maxRuns,
+      SimulationRunner runner) {
+    return new Fitter(analysis, scenario, seed, maxRuns, runner).fit();
   }
 
   /** Compares the recording with a run that used the cluster's {@code monitoring} section. */
@@ -106,7 +124,7 @@ public final class Fitter {
     if (!isValid || tried.size() >= maxRuns || !tried.add(findings)) {
       return Optional.empty();
     }
-    Trial trial = Trial.run(analysis, findings, scenario.apply(findings), seed);
+    Trial trial = Trial.run(analysis, findings, scenario.apply(findings), seed, runner);
     if (trial.stoppedAt().isEmpty()
         && reproduced(trial) >= reproduced(best)
         && trial.loss() < (1 - MIN_GAIN) * best.loss()) {

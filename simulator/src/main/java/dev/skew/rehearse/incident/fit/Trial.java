@@ -10,7 +10,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -34,7 +34,12 @@ record Trial(
 
   private static final long MAX_SCRAPES = 2000;
 
-  static Trial run(Analysis analysis, List<Finding> findings, Scenario scenario, long seed) {
+  static Trial run(
+      Analysis analysis,
+      List<Finding> findings,
+      Scenario scenario,
+      long seed,
+      SimulationRunner runner) {
     long recorded = analysis.scrapeInterval().toSeconds();
     long affordable = scenario.duration().toSeconds() / MAX_SCRAPES;
     long seconds = Math.max(1, Math.min(recorded, Math.max(recorded / OVERSAMPLING, affordable)));
@@ -47,7 +52,7 @@ record Trial(
           "groups: [{ name: fit, rules: [{ record: fit, expr: %s }] }]"
               .formatted(String.join(" or ", MetricNames.ALL));
       monitoring.restrictTo(RuleFile.read("fit", rules, RuleFile.Dialect.DEFAULT).groups());
-      Report report = new Simulation().run(request, monitoring);
+      Report report = runner.run(request, monitoring);
       Analysis.Observation observation = analysis.observe(monitoring.series(), false);
       return new Trial(
           findings,

@@ -1,0 +1,50 @@
+import { Button } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { useEffect } from "react";
+import { plural } from "../../base/plural";
+import { Panel } from "../../widgets/panel";
+import { type Incident, useAnalysis } from "./incidents";
+import { AnalysisState } from "./messages";
+
+const percent = (error: number) => `${(100 * error).toFixed(1)}%`;
+
+/** The faults in the metrics dump, and the fitting of their times and sizes. */
+export function Findings({ incident }: { incident: Incident }) {
+  const { id, findings, fit } = incident;
+  const fitting = useAnalysis(incident, "fit");
+  const state = fitting.status?.state;
+  const queries = useQueryClient();
+  useEffect(() => {
+    if (state === "done") {
+      void queries.invalidateQueries({ queryKey: ["incident", id] });
+    }
+  }, [id, queries, state]);
+  const start = (
+    <Button
+      size="compact-xs"
+      variant="light"
+      loading={fitting.isStarting}
+      disabled={state === "running"}
+      onClick={() => {
+        fitting.start({});
+      }}
+    >
+      Fit times and sizes
+    </Button>
+  );
+  return (
+    <Panel title="Found in the metrics" side={start}>
+      {findings.map((finding, i) => (
+        <p key={i}>{finding}</p>
+      ))}
+      <AnalysisState of={fitting}>
+        {fit && (
+          <p className="dim">
+            Fitted in {plural(fit.runs, "run")}: the error is {percent(fit.error)}, and was{" "}
+            {percent(fit.initialError)} before.
+          </p>
+        )}
+      </AnalysisState>
+    </Panel>
+  );
+}
