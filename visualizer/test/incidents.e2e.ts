@@ -141,6 +141,25 @@ test("dropped files are merged, and recorded samples are charted", async ({ open
   await picture(page, "incidents-recorded");
 });
 
+soakTest("the faults in a real dump are changed and fitted", async ({ open }) => {
+  const page = await open("/incidents");
+  await page
+    .getByLabel("Metrics dump")
+    .setInputFiles("../simulator/src/test/resources/incidents/real-etcd/incident.json.gz");
+  await page.getByRole("button", { name: "Import" }).click();
+  await page.getByRole("button", { name: "Change for row 2" }).click();
+  const command = page.getByLabel("Command of row 2").first();
+  await command.fill("chaos node pause --nodes etcd-1");
+  await command.press("Enter");
+  await page.getByText("Confirmed").waitFor();
+
+  await page.getByRole("button", { name: "Fit times and sizes" }).click();
+
+  await page.getByText(/^Fitted in \d+ runs/).waitFor({ timeout: 50_000 });
+  await page.getByRole("img", { name: "Chart of etcd-1: up" }).waitFor();
+  await picture(page, "incidents-fit");
+});
+
 soakTest("built-in incidents open, are accessible and fit a phone", async ({ open }) => {
   const page = await open("/incidents", { theme: "dark" });
   await drawn(page);

@@ -125,6 +125,10 @@ final class Columns {
         .replaceFirst(" in$", "");
   }
 
+  boolean endsWithMessage() {
+    return MESSAGE.equals(fields.get(fields.size() - 1));
+  }
+
   boolean hasTime() {
     return fields.contains(DATETIME) || fields.contains(OFFSET);
   }

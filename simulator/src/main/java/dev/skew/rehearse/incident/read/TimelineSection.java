@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the lists, tables and timed headings in the timeline section of a postmortem. */
@@ -186,10 +187,32 @@ final class TimelineSection {
     endEntry();
     TableRecords.layout(table)
         .ifPresentOrElse(
-            layout -> TableRecords.read(table, layout, currentContext(), records),
+            layout ->
+                TableRecords.read(
+                    table.stream().map(row -> joinExcess(row, layout.columns())).toList(),
+                    layout,
+                    currentContext(),
+                    records),
             () ->
                 records.warn(
                     table.get(0).get(0).line(), "table has no time column and is ignored"));
     table.clear();
+  }
+
+  /** People rarely escape a bar in the text of the last column, such as that of a shell pipe. */
+  private static List<Cell> joinExcess(List<Cell> row, Columns columns) {
+    int last = columns.size() - 1;
+    if (row.size() <= columns.size() || !columns.endsWithMessage()) {
+      return row;
+    }
+    String text =
+        row.stream()
+            .skip(last)
+            .map(Cell::text)
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" | "));
+    List<Cell> joined = new ArrayList<>(row.subList(0, last));
+    joined.add(new Cell(row.get(last).line(), row.get(last).column(), text));
+    return joined;
   }
 }

@@ -91,6 +91,14 @@ class TimelineFormatsTest {
   }
 
   @Test
+  void aBarInTheLastCellOfATableIsText() throws BadFileException {
+    Result result =
+        read("| Time | Event |\n|---|---|\n| 2024-03-05 14:32 UTC | Ran dmesg | tail |");
+
+    assertThat(rows(result)).extracting(Row::message).containsExactly("Ran dmesg | tail");
+  }
+
+  @Test
   void theZoneOfOneTimeAboveTheTimelineIsNotThatOfItsRows() {
     assertThatThrownBy(
             () -> read("Date: 2024-03-05 9:00 PST\n\n## Timeline\n- 14:32 A switch fails"))
