@@ -76,7 +76,8 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         new Header(given.name(), given.name(), revision(given), true, null),
         incident,
         events(incident, row -> new Use("", "none", "")),
-        new Texts(given.scenarioText(), given.scenarioText(), List.of()));
+        new Texts(
+            given.scenarioText(), BuiltInDrill.of(incident, given.scenarioText()), List.of()));
   }
 
   /** Changes with the scenario, so that an upgrade outdates stored analyses. */
