@@ -152,7 +152,7 @@ soakTest("a sweep is begun, and stopped", async ({ open }) => {
   await page.getByLabel("Last seed").fill("500");
   await page.getByRole("button", { name: "Run sweep" }).click();
   await page.getByText("500 seeds of message-loss").waitFor();
-  await page.getByRole("button", { name: "Stop" }).click();
+  await page.getByRole("button", { name: "Stop", exact: true }).click();
 
   await page.getByText(/stopped with \d+ seeds remaining/).waitFor();
 });

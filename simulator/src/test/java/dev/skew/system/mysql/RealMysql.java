@@ -44,6 +44,7 @@ final class RealMysql implements AutoCloseable {
             "--port=" + port,
             "--socket=" + directory.resolve("socket"),
             "--mysqlx=OFF",
+            "--plugin-load-add=mysql_clone.so",
             "--server-id=" + serverId,
             "--gtid-mode=ON",
             "--enforce-gtid-consistency=ON",
