@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.testkit.Poll;
+import dev.skew.world.fault.TimelineEntry;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -239,6 +243,19 @@ final class IncidentEndpointsTest {
       assertThat(server.get(INCIDENTS + "/" + id).get("events")).as(id).hasSizeGreaterThan(1);
       assertThat(server.ask("DELETE", INCIDENTS + "/" + id, "", "").statusCode()).isEqualTo(409);
     }
+  }
+
+  @Test
+  void theDrillOfABuiltInIncidentHasItsFaultsButNotItsResponse() throws ScenarioException {
+    Map<String, List<String>> entries = new TreeMap<>();
+    for (String id : server.get(INCIDENTS).get("builtIn").findValuesAsText("id")) {
+      String drill = server.get(INCIDENTS + "/" + id).get("drill").asText();
+      entries.put(
+          id, ScenarioReader.read(id, drill).timeline().stream().map(TimelineEntry::id).toList());
+    }
+
+    assertThat(entries.remove("github-2018")).containsExactly("link", "failover");
+    assertThat(entries.values()).hasSize(6).allMatch(ids -> ids.size() == 1);
   }
 
   @Test
