@@ -5,27 +5,32 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.VirtualFile;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** {@code numfmt} and the checksum tools. */
 final class Converting {
 
   private static final String UNITS = "KMGTPE";
+  private static final Pattern NUMBER =
+      Pattern.compile("(\\d{1,19}(?:\\.\\d{1,19})?)((?:[" + UNITS + "]i?)?)");
 
   static final List<ToolSpec> TOOLS =
       List.of(
           Invocation.tool(
               "numfmt",
               "format numbers with unit prefixes",
-              "numfmt --to=iec|iec-i|si [--suffix=B] [NUMBER...]\n",
+              "numfmt [--from=auto|iec|iec-i|si] [--to=iec|iec-i|si] [--field=N] [--suffix=B] [NUMBER...]\n",
               Options.gnu("numfmt")
-                  .values("--to", "--suffix")
-                  .unsupported("--from --field --format --header --padding -d"),
+                  .values("--from", "--to", "--field", "--suffix")
+                  .unsupported("--format --header --padding -d"),
               Converting::numfmt),
           checksum("md5sum", "MD5"),
           checksum("sha256sum", "SHA-256"));
@@ -58,20 +63,48 @@ final class Converting {
   }
 
   private static void numfmt(Invocation io, Arguments args) throws OptionException {
-    String to = args.value("--to", "");
-    if (!to.matches("iec|iec-i|si")) {
-      throw args.error("only --to=iec, iec-i and si are supported");
+    String from = args.value("--from", "none");
+    String to = args.value("--to", "none");
+    String field = args.value("--field", "1");
+    if (!from.matches("none|auto|iec|iec-i|si") || !to.matches("none|iec|iec-i|si")) {
+      throw args.error("the units are none, iec, iec-i and si, and for --from also auto");
     }
+    if (!field.matches("[1-9]\\d?")) {
+      throw args.error("only one field, from 1 to 99, is supported");
+    }
+    Pattern fields =
+        Pattern.compile("(\\s*+(?:\\S++\\s++){" + (Integer.parseInt(field) - 1) + "})(\\S++)(.*)");
     for (String line : args.operands().isEmpty() ? io.lines(List.of()) : args.operands()) {
-      String first = line.strip().split("\\s", 2)[0];
-      if (!first.matches("\\d{1,19}(\\.\\d+)?")) {
-        throw new ToolException(2, "invalid or unsupported number: '" + first + "'");
+      Matcher parts = fields.matcher(line);
+      if (!parts.matches()) {
+        io.println(line);
+        continue;
       }
-      io.println(
-          scaled(Double.parseDouble(first), to)
-              + args.value("--suffix", "")
-              + line.strip().substring(first.length()));
+      String number = scaled(unscaled(parts.group(2), from), to) + args.value("--suffix", "");
+      // An indented field keeps its width.
+      int padding = parts.group(1).isEmpty() ? 0 : parts.group(2).length() - number.length();
+      io.println(parts.group(1) + " ".repeat(Math.max(0, padding)) + number + parts.group(3));
     }
+  }
+
+  private static double unscaled(String text, String from) {
+    Matcher number = NUMBER.matcher(text);
+    String unit =
+        switch (from) {
+          case "none" -> "";
+          case "auto" -> ".{0,2}";
+          case "iec-i" -> "|.i";
+          default -> ".?";
+        };
+    if (!number.matches() || !number.group(2).matches(unit)) {
+      throw new ToolException(2, "invalid or unsupported number: '" + text + "'");
+    }
+    String prefix = number.group(2);
+    int base = from.equals("iec") || prefix.endsWith("i") ? 1024 : 1000;
+    int power = prefix.isEmpty() ? 0 : UNITS.indexOf(prefix.charAt(0)) + 1;
+    return new BigDecimal(number.group(1))
+        .multiply(BigDecimal.valueOf(base).pow(power))
+        .doubleValue();
   }
 
   /** Rounds up, to one decimal below 10. */
@@ -79,7 +112,7 @@ final class Converting {
     int base = to.equals("si") ? 1000 : 1024;
     double value = number;
     int unit = -1;
-    while (Math.ceil(value) >= base) {
+    while (!to.equals("none") && Math.ceil(value) >= base) {
       value /= base;
       unit++;
     }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.shell.text.jq;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import net.thisptr.jackson.jq.Expression;
 import net.thisptr.jackson.jq.internal.operators.BinaryOperator;
+import net.thisptr.jackson.jq.internal.tree.StringInterpolation;
 
 /**
  * Puts a {@link Meter} around every node of a compiled filter. jackson-jq has no hook for limits
@@ -20,6 +22,11 @@ import net.thisptr.jackson.jq.internal.operators.BinaryOperator;
 final class Instrumenter {
 
   private static final String TREE = "net.thisptr.jackson.jq.internal.";
+
+  /** The library would interpolate numbers in Java's format, such as 2.0 and 1.0E-4. */
+  private static final Expression TO_TEXT =
+      (scope, in, path, output, requiresPath) ->
+          output.emit(TextNode.valueOf(Natives.text(in)), null);
 
   private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -48,6 +55,8 @@ final class Instrumenter {
             if (value != null) {
               values.put(field.getName(), value);
               field.set(node, replacement(value));
+            } else if (node instanceof StringInterpolation && field.getName().equals("formatter")) {
+              field.set(node, TO_TEXT);
             }
           }
         }

@@ -57,6 +57,11 @@ final class Library {
       then [range(length) | select($all[.] == $x)] else _indices($x) end
       index($x): indices($x) | .[0]
       rindex($x): indices($x) | .[-1]
+      _formatted(f): map(if type == "number" then tostring else f end)
+      join($s): _formatted(.) | _join($s)
+      @tsv: if type == "array" then _formatted(.) else . end | _tsv
+      @csv: if type == "array" then _formatted([.] | _csv) | _join(",") else _csv end
+      @sh: if type == "array" then . else [.] end | _formatted([.] | _sh) | _join(" ")
       sort_by(f): _sort_by(map([f]))
       group_by(f): _group_by(map([f]))
       min_by(f): sort_by(f) | .[0]
@@ -94,6 +99,10 @@ final class Library {
               }
             });
     root.addFunction("_indices", 1, root.getFunction("indices", 1));
+    root.addFunction("_join", 1, root.getFunction("join", 1));
+    for (String format : List.of("tsv", "csv", "sh")) {
+      root.addFunction("_" + format, 0, root.getFunction("@" + format, 0));
+    }
     Natives.addTo(root);
     RegexFunctions.addTo(root);
     DEFINITIONS.lines().forEach(line -> define(root, line));

@@ -90,7 +90,7 @@ final class Natives {
         });
   }
 
-  private static String text(JsonNode value) {
+  static String text(JsonNode value) {
     return value.isTextual() ? value.asText() : JsonText.COMPACT.of(value);
   }
 
