@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -26,7 +28,19 @@ public final class Dates {
   private static final Pattern DIRECTIVE = Pattern.compile("%([-:1-9]?)(.)");
   private static final Pattern DATE =
       Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d)?[ t]?(?:(\\d\\d?:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?) ?(?:z|utc|\\+00:?00)?)?");
+          "(\\d{4}-\\d\\d-\\d\\d)?[ t]?(?:(\\d\\d?:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?) ?(z|utc|gmt|[-+]\\d\\d:?\\d\\d(?! *[a-z]))?)?");
+
+  /** The dates of date, ps and openssl, and those of HTTP and mail, in lower case. */
+  private static final List<Pattern> NAMED_MONTH =
+      List.of(
+          Pattern.compile(
+              "(?<month>[a-z]{3}) +(?<day>\\d\\d?) (?<time>[\\d:]{5,8}(?: utc| gmt)?) (?<year>\\d{4})(?<rest>.*)"),
+          Pattern.compile(
+              "(?<day>\\d\\d?) (?<month>[a-z]{3}) (?<year>\\d{4}) (?<time>[\\d:]{5,8})(?<rest>.*)"));
+
+  private static final List<String> MONTHS =
+      List.of("jan feb mar apr may jun jul aug sep oct nov dec".split(" "));
+
   private static final Pattern RELATIVE =
       Pattern.compile(
           " *(?:([-+])? *(\\d{1,9}) *(sec(?:ond)?s?|min(?:ute)?s?|hours?|days?|weeks?|[smhdw])(?![a-z])( +ago)?|(now|today|yesterday|tomorrow))");
@@ -54,6 +68,7 @@ public final class Dates {
           Map.entry('p', "a"),
           Map.entry('M', "mm"),
           Map.entry('S', "ss"),
+          Map.entry('z', "xx"),
           Map.entry('N', "SSSSSSSSS"));
 
   private Dates() {}
@@ -62,10 +77,8 @@ public final class Dates {
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
   }
 
-  private static OffsetDateTime at(long nanos) {
-    return Instant.ofEpochSecond(
-            Math.floorDiv(nanos, SimTime.SECOND), Math.floorMod(nanos, SimTime.SECOND))
-        .atOffset(ZoneOffset.UTC);
+  private static ZonedDateTime at(long nanos) {
+    return Instant.EPOCH.plusNanos(nanos).atZone(ZoneOffset.UTC);
   }
 
   /** With milliseconds, as logs have it. */
@@ -75,7 +88,7 @@ public final class Dates {
 
   /** As {@code date} prints it in the C locale. */
   public static String unix(long nanos) {
-    OffsetDateTime date = at(nanos);
+    ZonedDateTime date = at(nanos);
     return DAY.format(date)
         + "%2d".formatted(date.getDayOfMonth())
         + TIME.format(date)
@@ -85,7 +98,7 @@ public final class Dates {
 
   /** As the programs of ntp date their messages ({@code humanlogtime}). */
   public static String humanLog(long nanos) {
-    OffsetDateTime date = at(nanos);
+    ZonedDateTime date = at(nanos);
     return "%2d".formatted(date.getDayOfMonth()) + pattern(" MMM HH:mm:ss").format(date);
   }
 
@@ -95,17 +108,23 @@ public final class Dates {
    * @throws IllegalArgumentException for a directive that is not known here
    */
   public static String format(long nanos, String format) {
+    return format(nanos, format, ZoneOffset.UTC);
+  }
+
+  /** The same in a time zone. */
+  public static String format(long nanos, String format, ZoneId zone) {
+    ZonedDateTime date = at(nanos).withZoneSameInstant(zone);
 
     return DIRECTIVE
         .matcher(format)
         .replaceAll(
             each ->
-                Matcher.quoteReplacement(modified(nanos, each.group(1), each.group(2).charAt(0))));
+                Matcher.quoteReplacement(modified(date, each.group(1), each.group(2).charAt(0))));
   }
 
   /** Applies the modifiers of {@code %-d}, {@code %3N} and {@code %:z}. */
-  private static String modified(long nanos, String modifier, char letter) {
-    String text = directive(nanos, letter);
+  private static String modified(ZonedDateTime date, String modifier, char letter) {
+    String text = directive(date, letter);
     if (modifier.isEmpty()) {
       return text;
     }
@@ -113,22 +132,22 @@ public final class Dates {
       return text.replaceFirst("^[0 ]+(?=.)", "");
     }
     if (letter == (modifier.equals(":") ? 'z' : 'N')) {
-      return letter == 'z' ? "+00:00" : text.substring(0, Integer.parseInt(modifier));
+      return letter == 'z'
+          ? pattern("xxx").format(date)
+          : text.substring(0, Integer.parseInt(modifier));
     }
     throw new IllegalArgumentException("%" + modifier + letter + " is not supported");
   }
 
-  private static String directive(long nanos, char letter) {
-    OffsetDateTime date = at(nanos);
+  private static String directive(ZonedDateTime date, char letter) {
     String pattern = PATTERNS.get(letter);
     return pattern != null
         ? pattern(pattern).format(date)
         : switch (letter) {
-          case 's' -> String.valueOf(Math.floorDiv(nanos, SimTime.SECOND));
+          case 's' -> String.valueOf(date.toEpochSecond());
           case 'u' -> String.valueOf(date.getDayOfWeek().getValue());
           case 'w' -> String.valueOf(date.getDayOfWeek().getValue() % 7);
-          case 'Z' -> "UTC";
-          case 'z' -> "+0000";
+          case 'Z' -> date.getZone().equals(ZoneOffset.UTC) ? "UTC" : pattern("zzz").format(date);
           case 'n' -> "\n";
           case 't' -> "\t";
           case '%' -> "%";
@@ -147,7 +166,13 @@ public final class Dates {
    * @return nanoseconds since the epoch; empty for other forms
    */
   public static OptionalLong parse(String text, long nowNanos) {
-    Matcher date = DATE.matcher(text.strip().toLowerCase(Locale.ROOT));
+    return parse(text, nowNanos, ZoneOffset.UTC);
+  }
+
+  /** The same, with the time zone of a date that names none. */
+  public static OptionalLong parse(String text, long nowNanos, ZoneId zone) {
+    String numeric = withoutNames(text.strip().toLowerCase(Locale.ROOT));
+    Matcher date = DATE.matcher(numeric);
     try {
       if (text.matches("@\\d{1,11}(\\.\\d{1,9})?")) {
         return OptionalLong.of(
@@ -156,19 +181,44 @@ public final class Dates {
       if (!date.lookingAt()) {
         return OptionalLong.empty();
       }
-      OffsetDateTime base = at(nowNanos);
+      String offset = date.group(3);
+      ZoneId given =
+          offset == null ? zone : offset.matches("[a-z]+") ? ZoneOffset.UTC : ZoneOffset.of(offset);
+      ZonedDateTime base = at(nowNanos).withZoneSameInstant(given);
       if (date.group(1) != null) {
-        base = LocalDate.parse(date.group(1)).atStartOfDay().atOffset(ZoneOffset.UTC);
+        base = LocalDate.parse(date.group(1)).atStartOfDay(given);
       }
       if (date.group(2) != null) {
         base = base.with(LocalTime.parse(date.group(2).replaceFirst("^\\d:", "0$0")));
       }
       return shifted(
           Duration.between(Instant.EPOCH, base.toInstant()).toNanos(),
-          text.strip().toLowerCase(Locale.ROOT).substring(date.end()));
+          numeric.substring(date.end()));
     } catch (DateTimeException | ArithmeticException e) {
       return OptionalLong.empty();
     }
+  }
+
+  /** Drops a leading weekday, and rewrites a date with the name of a month as YYYY-MM-DD. */
+  private static String withoutNames(String text) {
+    String date =
+        text.replaceFirst(
+            "^(?:mon|tue|wed|thu|fri|sat|sun),? +(?=[a-z]{3} +\\d|\\d\\d? [a-z]{3} \\d|\\d{4}-)",
+            "");
+    for (Pattern form : NAMED_MONTH) {
+      Matcher parts = form.matcher(date);
+      if (parts.matches()) {
+        return String.format(
+            Locale.ROOT,
+            "%s-%02d-%02d %s%s",
+            parts.group("year"),
+            MONTHS.indexOf(parts.group("month")) + 1,
+            Integer.parseInt(parts.group("day")),
+            parts.group("time"),
+            parts.group("rest"));
+      }
+    }
+    return date;
   }
 
   private static OptionalLong shifted(long baseNanos, String items) {

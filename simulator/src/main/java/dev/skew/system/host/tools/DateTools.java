@@ -13,6 +13,8 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,8 +55,9 @@ final class DateTools {
     }
     String text =
         (args.value("-s", args.value("-d", "now")) + " " + String.join(" ", rest)).strip();
+    ZoneId zone = zone(call, args);
     long date =
-        Dates.parse(text, now)
+        Dates.parse(text, now, zone)
             .orElseThrow(
                 () ->
                     args.error(
@@ -63,7 +66,7 @@ final class DateTools {
                             + "'; use forms such as '2026-11-01 09:00:00', '@1793523600' or '5 minutes ago'"));
     String out;
     try {
-      out = Dates.format(date, format(args)) + "\n";
+      out = Dates.format(date, format(args), zone) + "\n";
     } catch (IllegalArgumentException e) {
       throw args.error(String.valueOf(e.getMessage()));
     }
@@ -77,6 +80,17 @@ final class DateTools {
             .hostCommand(
                 "chaos time jump --by " + Quantities.signedDuration(Duration.ofNanos(date - now)))
             .andThen(answer -> answer.exitCode() == 0 ? Turn.print(out) : Turn.done(answer));
+  }
+
+  private static ZoneId zone(Call call, Arguments args) throws OptionException {
+    String name = call.variable("TZ", "").replaceFirst("^:", "");
+    if (args.has("-u") || name.matches("|UTC0?")) {
+      return ZoneOffset.UTC;
+    }
+    if (!ZoneId.getAvailableZoneIds().contains(name)) {
+      throw args.error("TZ=" + name + " is not supported; use a name such as Europe/Berlin");
+    }
+    return ZoneId.of(name);
   }
 
   private static String format(Arguments args) throws OptionException {
