@@ -6,7 +6,7 @@ import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerView;
 import java.util.Map;
 
-/** The simulated parts of {@code SHOW ENGINE INNODB STATUS}. Transactions have no IDs. */
+/** The simulated parts of {@code SHOW ENGINE INNODB STATUS}. */
 record InnodbStatus(ServerReport server) {
 
   static final String NOTE =
@@ -49,9 +49,12 @@ record InnodbStatus(ServerReport server) {
     for (ServerView.LockWait wait : server.view().lockWaits()) {
       long seconds = wait.nanos() / SimTime.SECOND;
       text.append(
-          "---TRANSACTION -, ACTIVE %s sec\nLOCK WAIT 1 row lock(s)\n%s\n%s\n"
+          "---TRANSACTION %s, ACTIVE %s sec\nLOCK WAIT 1 row lock(s)\n%s\n%s\n"
               .formatted(
-                  seconds, thread(wait.thread()), statements.getOrDefault(wait.thread(), "")));
+                  SystemTable.transactionId(server, wait.nanos()),
+                  seconds,
+                  thread(wait.thread()),
+                  statements.getOrDefault(wait.thread(), "")));
       text.append(
           "------- TRX HAS BEEN WAITING %s SEC FOR THIS LOCK TO BE GRANTED:\n".formatted(seconds));
       text.append("RECORD LOCKS index PRIMARY of table `app`.`kv` lock_mode X waiting\n");
@@ -62,8 +65,9 @@ record InnodbStatus(ServerReport server) {
         .ifPresent(
             holder ->
                 text.append(
-                    "---TRANSACTION -, ACTIVE %s sec\n%s row lock(s)\n%s\n"
+                    "---TRANSACTION %s, ACTIVE %s sec\n%s row lock(s)\n%s\n"
                         .formatted(
+                            SystemTable.transactionId(server, holder.nanos()),
                             holder.nanos() / SimTime.SECOND,
                             server.view().lockedRows(),
                             thread(holder.id()))));

@@ -5,6 +5,7 @@ import dev.skew.rehearse.shell.Dates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,8 @@ record SelectList(ServerReport server, long wallNanos) {
   private static final Pattern ALIASED =
       Pattern.compile("(?is)(.*?[\\w)'\"])\\s+(?:as\\s+)?(\\w+|'[^']*'|\"[^\"]*\"|`[^`]*`)");
   private static final Pattern VARIABLE = Pattern.compile("(?i)@@(?:global\\.|session\\.)?(\\w+)");
+  private static final Pattern OPERATOR =
+      Pattern.compile("(?i)[-+*/%<>=]|\\b(?:if|ifnull|concat|round)\\s*\\(");
   private static final Pattern CALL = Pattern.compile("(?s)(\\w+)\\s*\\((.*)\\)");
 
   SystemTable evaluate(String list) {
@@ -36,6 +39,16 @@ record SelectList(ServerReport server, long wallNanos) {
       row.add(value(hasAlias ? aliased.group(1) : item, 0));
     }
     return new SystemTable(names, List.of(row));
+  }
+
+  static Optional<String> alias(String item) {
+    Matcher aliased = ALIASED.matcher(item);
+    return aliased.matches() ? Optional.of(SqlScript.unquote(aliased.group(2))) : Optional.empty();
+  }
+
+  /** Whether a list needs the SQL engine. */
+  static boolean hasOperators(String list) {
+    return OPERATOR.matcher(list.replaceAll("'[^']*'|\"[^\"]*\"", "")).find();
   }
 
   private static boolean isLiteral(String text) {
@@ -64,10 +77,7 @@ record SelectList(ServerReport server, long wallNanos) {
                   .toList();
       return function(call.group(1).toLowerCase(Locale.ROOT), arguments);
     }
-    throw StatementException.unsupported(
-        "cannot evaluate "
-            + expression
-            + "; select variables, literals or functions, without operators");
+    throw StatementException.unsupported("cannot evaluate " + expression + "; see man mysql");
   }
 
   private @Nullable Object variable(String name) {

@@ -61,7 +61,10 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
         StatementForm.of(
             "select .*" + SystemTable.NAMES.pattern() + ".*",
             (typed, server) ->
-                ask(SystemTable.inline(new OwnSession(client, typed.group()), server))),
+                ask(
+                    SystemTable.inline(
+                        new OwnSession(client, typed.group()), server, values(server)),
+                    typed.group())),
         StatementForm.of(
             "select (?=.*"
                 + SelectList.OWN
@@ -166,13 +169,21 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
   }
 
   private Turn selectList(Matcher typed, ServerReport server) {
-    return print(
-        new SelectList(server, hosts.premises().dateNanos(server.node().self()))
-            .evaluate(typed.group(1)));
+    return SelectList.hasOperators(typed.group(1))
+        ? ask(new SqlDialect(values(server)).translate("SELECT " + typed.group(1)), typed.group())
+        : print(values(server).evaluate(typed.group(1)));
+  }
+
+  private SelectList values(ServerReport server) {
+    return new SelectList(server, hosts.premises().dateNanos(server.node().self()));
   }
 
   /** Runs a query in the shell's SQL engine, and prints the result as the client does. */
   Turn ask(String query) {
+    return ask(query, query);
+  }
+
+  private Turn ask(String query, String typed) {
     if (query.replaceAll("'[^']*'", "").contains("@@")) {
       throw StatementException.unsupported("select variables in a statement without tables");
     }
@@ -187,25 +198,30 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
         .andThen(
             printed -> {
               if (printed.exitCode() != 0) {
-                boolean lacksFunction = printed.err().contains("Function with name");
-                return Turn.done(
-                    lacksFunction
-                        ? printed.then(
-                            ShellAnswer.failure(
-                                1, "note: most of MySQL's own functions are not supported in Skew"))
-                        : printed);
+                return Turn.done(printed.then(ShellAnswer.failure(1, note(printed.err()))));
               }
               SqlAnswer answer = result.get(0);
               List<String> names =
-                  answer.columns().stream()
-                      .map(each -> each.name().replace("count_star()", "count(*)"))
-                      .toList();
+                  SqlDialect.titles(
+                      typed, answer.columns().stream().map(each -> each.name()).toList());
               return Turn.done(
                   new ShellAnswer(
-                      format.text(new SystemTable(names, List.copyOf(answer.rows()))),
+                      format.text(
+                          new SystemTable(
+                              names, answer.rows().stream().map(SqlDialect::row).toList())),
                       printed.err(),
                       0));
             });
+  }
+
+  /** What the engine rejects may be valid in MySQL. */
+  private static String note(String error) {
+    if (error.contains("unknown column")) {
+      return "note: Skew simulates only some columns; SELECT * shows them";
+    }
+    return error.contains("Function with name")
+        ? "note: most of MySQL's own functions are not supported in Skew"
+        : "note: some of MySQL's own syntax is not supported in Skew";
   }
 
   private Turn print(SystemTable table) {

@@ -3,6 +3,7 @@ package dev.skew.system.mysql;
 import static dev.skew.system.mysql.ShowStatements.row;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerView;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +32,14 @@ record SystemTable(List<String> columns, List<List<@Nullable Object>> rows) {
   private static final int MAX_ROWS = 20_000;
 
   /** Rewrites a query so that it carries the tables that it names, for the shell's SQL engine. */
-  static String inline(OwnSession own, ServerReport server) {
-    String query =
-        own.statement().replaceAll("(?i)\\bconnection_id\\(\\)", "(" + OwnSession.ID + ")");
+  static String inline(OwnSession own, ServerReport server, SelectList values) {
+    String query = new SqlDialect(values).translate(own.statement());
     return NAMES
         .matcher(query)
         .results()
         .map(name -> withoutSchema(name.group()))
         .distinct()
-        .map(name -> name + named(name, own, server).definition())
+        .map(name -> name + named(name, own, server, values.wallNanos()).definition())
         .collect(
             Collectors.joining(
                 ", ",
@@ -46,10 +47,11 @@ record SystemTable(List<String> columns, List<List<@Nullable Object>> rows) {
                 "\n" + NAMES.matcher(query).replaceAll(name -> withoutSchema(name.group()))));
   }
 
-  private static SystemTable named(String name, OwnSession own, ServerReport server) {
+  private static SystemTable named(
+      String name, OwnSession own, ServerReport server, long wallNanos) {
     return switch (name) {
       case "processlist" -> processList(own, server);
-      case "innodb_trx" -> transactions(server);
+      case "innodb_trx" -> transactions(server, wallNanos);
       case "innodb_lock_waits" -> lockWaits(server);
       case "kv" -> data(server);
       default -> PerformanceSchema.table(name, server);
@@ -94,40 +96,76 @@ record SystemTable(List<String> columns, List<List<@Nullable Object>> rows) {
     return !thread.host().isEmpty() && thread.state() != ServerThread.State.DUMPING;
   }
 
-  private static SystemTable transactions(ServerReport server) {
+  private static SystemTable transactions(ServerReport server, long wallNanos) {
     ServerView view = server.view();
     Map<Long, String> statements = statements(server);
     List<List<@Nullable Object>> rows = new ArrayList<>();
     view.lockHolder()
-        .ifPresent(holder -> rows.add(row("RUNNING", holder.id(), null, view.lockedRows())));
-    view.lockWaits()
-        .forEach(
-            wait -> rows.add(row("LOCK WAIT", wait.thread(), statements.get(wait.thread()), 1)));
+        .ifPresent(
+            holder ->
+                rows.add(
+                    row(
+                        transactionId(server, holder.nanos()),
+                        "RUNNING",
+                        Dates.format(wallNanos - holder.nanos(), "%F %T"),
+                        null,
+                        holder.id(),
+                        null,
+                        view.lockedRows())));
+    for (ServerView.LockWait wait : view.lockWaits()) {
+      String started = Dates.format(wallNanos - wait.nanos(), "%F %T");
+      rows.add(
+          row(
+              transactionId(server, wait.nanos()),
+              "LOCK WAIT",
+              started,
+              started,
+              wait.thread(),
+              statements.get(wait.thread()),
+              1));
+    }
     return new SystemTable(
-        List.of("trx_state", "trx_mysql_thread_id", "trx_query", "trx_rows_locked"), rows);
+        List.of(
+            "trx_id",
+            "trx_state",
+            "trx_started",
+            "trx_wait_started",
+            "trx_mysql_thread_id",
+            "trx_query",
+            "trx_rows_locked"),
+        rows);
+  }
+
+  /** The microsecond of the server's uptime in which a transaction began, so IDs increase. */
+  static long transactionId(ServerReport server, long ageNanos) {
+    return (server.view().uptimeNanos() - ageNanos) / 1000;
   }
 
   private static SystemTable lockWaits(ServerReport server) {
     Map<Long, String> statements = statements(server);
     List<List<@Nullable Object>> rows = new ArrayList<>();
     for (ServerView.LockWait wait : server.view().lockWaits()) {
-      long holder = server.view().lockHolder().orElseThrow().id();
+      ServerThread holder = server.view().lockHolder().orElseThrow();
       rows.add(
           row(
               wait.nanos() / SimTime.SECOND,
               "`app`.`kv`",
+              transactionId(server, wait.nanos()),
               wait.thread(),
               statements.get(wait.thread()),
-              holder,
+              transactionId(server, holder.nanos()),
+              holder.id(),
               null,
-              "KILL " + holder));
+              "KILL " + holder.id()));
     }
     return new SystemTable(
         List.of(
             "wait_age_secs",
             "locked_table",
+            "waiting_trx_id",
             "waiting_pid",
             "waiting_query",
+            "blocking_trx_id",
             "blocking_pid",
             "blocking_query",
             "sql_kill_blocking_connection"),
@@ -163,18 +201,33 @@ record SystemTable(List<String> columns, List<List<@Nullable Object>> rows) {
   private String definition() {
     List<List<@Nullable Object>> values =
         rows.isEmpty() ? List.of(row(new Object[columns.size()])) : rows;
-    return "(%s) AS (FROM (VALUES %s) LIMIT %s)"
+    return "(%s) AS (SELECT %s FROM (VALUES %s) LIMIT %s)"
         .formatted(
             columns.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", ")),
+            IntStream.range(0, columns.size())
+                .mapToObj(this::typed)
+                .collect(Collectors.joining(", ")),
             values.stream().map(SystemTable::tuple).collect(Collectors.joining(", ")),
             rows.size());
+  }
+
+  /** MySQL compares text without regard to case. A column of nulls gets its type from its name. */
+  private String typed(int column) {
+    String name = columns.get(column).toLowerCase(Locale.ROOT);
+    boolean isText =
+        name.matches(".*(query|state|table|connection)|db")
+            || rows.stream().anyMatch(row -> row.get(column) instanceof String);
+    return "col"
+        + column
+        + (name.endsWith("_started") ? "::TIMESTAMP" : isText ? "::VARCHAR COLLATE NOCASE" : "");
   }
 
   private static String tuple(List<@Nullable Object> row) {
     return row.stream().map(SystemTable::literal).collect(Collectors.joining(", ", "(", ")"));
   }
 
-  private static String literal(@Nullable Object value) {
+  static String literal(@Nullable Object value) {
+
     return value instanceof String text
         ? "'" + text.replace("'", "''") + "'"
         : String.valueOf(value);

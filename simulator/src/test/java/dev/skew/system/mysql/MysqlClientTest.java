@@ -64,7 +64,7 @@ class MysqlClientTest {
     String sleepers =
         "SELECT user, count(*) AS n FROM information_schema.processlist"
             + " WHERE command = 'Sleep' GROUP BY user ORDER BY n DESC LIMIT 1\\G";
-    assertThat(primary(sleepers)).contains("User: reports");
+    assertThat(primary(sleepers)).contains("user: reports");
 
     assertThat(primary("ALTER USER 'reports'@'%' ACCOUNT LOCK")).isEmpty();
     desk.type("chaos mysql kill --user reports --nodes mysql-0; sleep 2");
