@@ -11,8 +11,9 @@ import java.util.Locale;
  * The reports of chronyc 4.3.
  *
  * @param isNumeric {@code -n}: show addresses instead of names
+ * @param isCsv {@code -c}: only the values, in seconds and ppm
  */
-record ChronyText(boolean isNumeric) {
+record ChronyText(boolean isNumeric, boolean isCsv) {
 
   private static final int NAME_WIDTH = 25;
 
@@ -33,6 +34,26 @@ record ChronyText(boolean isNumeric) {
   /** The report of {@code chronyc tracking}, on a node whose clock shows this time. */
   String tracking(Tracking tracking, long wallNanos) {
     NtpServer reference = tracking.reference();
+    String leap = reference == null ? "Not synchronised" : "Normal";
+    if (isCsv) {
+      return String.format(
+          Locale.ROOT,
+          "%s,%s,%d,%.9f,%.9f,%.9f,%.9f,%.3f,%.3f,%.3f,%.9f,%.9f,%.1f,%s\n",
+          tracking.referenceId(),
+          reference == null ? "" : name(reference),
+          tracking.stratum(),
+          tracking.referenceSeconds(wallNanos / 1e9),
+          tracking.correction(),
+          tracking.lastOffset(),
+          tracking.rmsOffset(),
+          tracking.frequencyPpm(),
+          tracking.residualFrequencyPpm(),
+          tracking.skewPpm(),
+          tracking.rootDelay(),
+          tracking.rootDispersion(),
+          tracking.updateInterval(),
+          leap);
+    }
     long referenceNanos = Math.round(tracking.referenceSeconds(wallNanos / 1e9)) * 1_000_000_000L;
     return String.format(
         Locale.ROOT,
@@ -66,7 +87,35 @@ record ChronyText(boolean isNumeric) {
         tracking.rootDelay(),
         tracking.rootDispersion(),
         tracking.updateInterval(),
-        reference == null ? "Not synchronised" : "Normal");
+        leap);
+  }
+
+  /** Sources never go offline, and bursts are not tracked. */
+  String activity(int sources) {
+    return String.format(
+        Locale.ROOT,
+        isCsv
+            ? "%d,0,0,0,0\n"
+            : """
+        200 OK
+        %d sources online
+        0 sources offline
+        0 sources doing burst (return to online)
+        0 sources doing burst (return to offline)
+        0 sources with unknown address
+        """,
+        sources);
+  }
+
+  /** A line of {@code waitsync}. */
+  String attempt(int number, Tracking tracking) {
+    return String.format(
+        Locale.ROOT,
+        isCsv ? "%d,%s,%.9f,%.3f" : "try: %d, refid: %s, correction: %.9f, skew: %.3f",
+        number,
+        tracking.referenceId(),
+        Math.abs(tracking.correction()),
+        tracking.skewPpm());
   }
 
   String sources(List<SourceStatus> sources) {
@@ -76,7 +125,9 @@ record ChronyText(boolean isNumeric) {
       lines.append(
           String.format(
               Locale.ROOT,
-              "^%c %-27s  %2d  %2d   %3o  %s  %s[%s] +/- %s\n",
+              isCsv
+                  ? "^,%c,%s,%d,%d,%o,%s,%s,%s,%s\n"
+                  : "^%c %-27s  %2d  %2d   %3o  %s  %s[%s] +/- %s\n",
               source.state().symbol(),
               shortName(source.server()),
               source.stratum(),
@@ -98,7 +149,7 @@ record ChronyText(boolean isNumeric) {
       lines.append(
           String.format(
               Locale.ROOT,
-              "%-25s %3d %3d  %s %s %s  %s  %s\n",
+              isCsv ? "%s,%d,%d,%s,%s,%s,%s,%s\n" : "%-25s %3d %3d  %s %s %s  %s  %s\n",
               shortName(source.server()),
               line.samples(),
               line.runs(),
@@ -111,8 +162,8 @@ record ChronyText(boolean isNumeric) {
     return lines.toString();
   }
 
-  private static StringBuilder header(String titles) {
-    return new StringBuilder(titles + "\n" + "=".repeat(titles.length()) + "\n");
+  private StringBuilder header(String titles) {
+    return new StringBuilder(isCsv ? "" : titles + "\n" + "=".repeat(titles.length()) + "\n");
   }
 
   private String name(NtpServer server) {
@@ -124,7 +175,10 @@ record ChronyText(boolean isNumeric) {
     return name.length() > NAME_WIDTH ? name.substring(0, NAME_WIDTH - 1) + ">" : name;
   }
 
-  private static String interval(long seconds) {
+  private String interval(long seconds) {
+    if (isCsv) {
+      return Integer.toUnsignedString((int) Math.max(-1, seconds));
+    }
     if (seconds < 1200) {
       return seconds < 0 ? "   -" : String.format(Locale.ROOT, "%4d", seconds);
     }
@@ -136,18 +190,24 @@ record ChronyText(boolean isNumeric) {
         : String.format(Locale.ROOT, "%3dd", seconds / 86_400);
   }
 
-  private static String ppm(String sign, double value) {
+  private String ppm(String sign, double value) {
+    if (isCsv) {
+      return String.format(Locale.ROOT, "%.3f", value);
+    }
     return String.format(
         Locale.ROOT, "%" + sign + (Math.abs(value) < 99_999.5 ? "10.3f" : "10.0f"), value);
   }
 
-  private static String signed(double seconds) {
+  private String signed(double seconds) {
+    if (isCsv) {
+      return String.format(Locale.ROOT, "%.9f", seconds);
+    }
     Unit unit =
         UNITS.stream().filter(each -> Math.abs(seconds) < each.limit()).findFirst().orElseThrow();
     return String.format(Locale.ROOT, unit.format(), seconds / unit.seconds());
   }
 
-  private static String unsigned(double seconds) {
-    return signed(seconds).replace('+', ' ').substring(1);
+  private String unsigned(double seconds) {
+    return isCsv ? signed(seconds) : signed(seconds).replace('+', ' ').substring(1);
   }
 }

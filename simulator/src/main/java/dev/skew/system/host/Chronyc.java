@@ -5,25 +5,35 @@ import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.host.tools.HostTools;
+import dev.skew.world.clock.Tracking;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.List;
 
 /** {@code chronyc}. On a node that runs ntpd, it shows and changes the state of that daemon. */
 record Chronyc(Hosts hosts) implements Tool {
 
   private static final List<String> COMMANDS =
-      List.of("tracking", "sources", "sourcestats", "makestep", "add", "delete");
+      List.of(
+          "tracking",
+          "sources",
+          "sourcestats",
+          "activity",
+          "waitsync",
+          "makestep",
+          "add",
+          "delete");
 
   /** Commands that the real tool has. */
   private static final List<String> UNSUPPORTED =
       List.of(
-          "activity",
           "authdata",
           "burst",
           "clients",
@@ -40,14 +50,39 @@ record Chronyc(Hosts hosts) implements Tool {
           "selectdata",
           "serverstats",
           "settime",
-          "shutdown",
-          "waitsync");
+          "shutdown");
 
-  /** All but {@code -n} leave the rows of the reports as they are. */
+  /** All but {@code -n} and {@code -c} leave the rows of the reports as they are. */
   private static final Options OPTIONS =
-      Options.gnu("chronyc").flags("-n", "-N", "-a", "-v").unsupported("-c -h -p -m -d -4 -6");
+      Options.gnu("chronyc").flags("-n", "-N", "-a", "-v", "-c").unsupported("-h -p -m -d -4 -6");
 
   private static final String OK = "200 OK";
+  private static final String NO_DAEMON = "506 Cannot talk to daemon";
+
+  /** The operands of {@code waitsync}. A limit of 0 means none. */
+  private record Goal(int tries, double maxCorrection, double maxSkewPpm, Duration interval) {
+
+    static Goal of(Arguments args, List<String> words) throws OptionException {
+      double[] values = {0, 0, 0, 10};
+      for (int i = 1; i < words.size(); i++) {
+        if (i > values.length || !words.get(i).matches("\\d{1,6}(\\.\\d+)?|\\.\\d+")) {
+          throw args.error("expected waitsync [TRIES [CORRECTION [SKEW [INTERVAL]]]]");
+        }
+        values[i - 1] = Double.parseDouble(words.get(i));
+      }
+      return new Goal(
+          (int) values[0],
+          values[1],
+          values[2],
+          Duration.ofMillis(Math.max(100, Math.round(values[3] * 1000))));
+    }
+
+    boolean isMetBy(Tracking tracking) {
+      return tracking.reference() != null
+          && (maxCorrection == 0 || Math.abs(tracking.correction()) <= maxCorrection)
+          && (maxSkewPpm == 0 || tracking.skewPpm() <= maxSkewPpm);
+    }
+  }
 
   @Override
   public Turn run(Call call) {
@@ -58,7 +93,7 @@ record Chronyc(Hosts hosts) implements Tool {
     return OPTIONS.run(call, args -> run(host, args));
   }
 
-  private Turn run(NodeId host, Arguments args) {
+  private Turn run(NodeId host, Arguments args) throws OptionException {
     List<String> words = List.of(String.join(" ", args.operands()).strip().split("\\s+", -1));
     String verb = words.get(0);
     if (verb.isEmpty() || UNSUPPORTED.contains(verb)) {
@@ -69,14 +104,16 @@ record Chronyc(Hosts hosts) implements Tool {
     }
     TimeDaemon daemon = hosts.machine(host).timeDaemon();
     if (daemon == null || !daemon.isRunning()) {
-      return Turn.fail(1, "506 Cannot talk to daemon");
+      return Turn.fail(1, NO_DAEMON);
     }
-    ChronyText text = new ChronyText(args.has("-n"));
+    ChronyText text = new ChronyText(args.has("-n") || args.has("-c"), args.has("-c"));
     return switch (verb) {
       case "tracking" ->
           tracking(daemon, text.tracking(daemon.tracking(), hosts.premises().dateNanos(host)));
       case "sources" -> report(daemon, text.sources(daemon.sourceStatus()));
       case "sourcestats" -> report(daemon, text.sourceStats(daemon.sourceStatus()));
+      case "activity" -> report(daemon, text.activity(daemon.sourceStatus().size()));
+      case "waitsync" -> waitSync(daemon, Goal.of(args, words), text, 1);
       case "makestep" -> makeStep(words, daemon, host);
       case "add" -> add(words, daemon, host);
       default -> delete(words, daemon, host);
@@ -91,6 +128,20 @@ record Chronyc(Hosts hosts) implements Tool {
             : "";
     return report(daemon, text)
         .andThen(answer -> Turn.done(answer.then(new ShellAnswer("", hint, 0))));
+  }
+
+  private static Turn waitSync(TimeDaemon daemon, Goal goal, ChronyText text, int attempt) {
+    if (!daemon.isRunning()) {
+      return Turn.fail(1, NO_DAEMON);
+    }
+    Tracking tracking = daemon.tracking();
+    boolean isMet = goal.isMetBy(tracking);
+    return new Turn.Output(
+        ShellAnswer.of(text.attempt(attempt, tracking)),
+        () ->
+            isMet || attempt == goal.tries()
+                ? Turn.fail(isMet ? 0 : 1, "")
+                : new Turn.Sleep(goal.interval(), () -> waitSync(daemon, goal, text, attempt + 1)));
   }
 
   private static Turn report(TimeDaemon daemon, String text) {

@@ -38,7 +38,8 @@ final class TimeSupport {
             "chronyc",
             "show and control a node's time daemon",
             """
-            ssh NODE chronyc [-n] tracking|sources|sourcestats
+            ssh NODE chronyc [-n] [-c] tracking|sources|sourcestats|activity
+            ssh NODE chronyc waitsync [TRIES [CORRECTION [SKEW [INTERVAL]]]]
             ssh NODE sudo chronyc makestep
             ssh NODE sudo chronyc add server NAME
             ssh NODE sudo chronyc delete NAME
