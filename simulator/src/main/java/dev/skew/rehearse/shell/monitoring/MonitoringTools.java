@@ -13,7 +13,7 @@ public final class MonitoringTools implements Toolbox {
               "request a health, metrics or API endpoint",
 """
 curl [-sSfiIk] [-m SECONDS] [-o FILE] [-w FORMAT] [--cacert FILE] URL...
-curl http://etcd-0:2379/health      also /version and /metrics
+curl http://etcd-0:2379/health      also /version, /metrics and, from 3.5.12, /livez and /readyz
 curl -s http://NODE:9100/metrics | grep PATTERN
 curl -sG http://prometheus:9090/api/v1/query --data-urlencode 'query=up == 0'
 curl -s http://alertmanager:9093/api/v2/alerts

@@ -19,6 +19,10 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
   static final String DIRECTORY = "/var/lib/etcd";
 
   private static final String MEMBER = DIRECTORY + "/member";
+  private static final String WAL = MEMBER + "/wal";
+
+  /** The log is shown as its first segment, whatever its size. */
+  private static final String SEGMENT = WAL + "/0000000000000000-0000000000000000.wal";
 
   @Override
   public List<VirtualFile> files(@Nullable NodeId host) {
@@ -30,8 +34,12 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
         new ArrayList<>(
             List.of(VirtualFile.directory(DIRECTORY, cluster.startNanos()).withOwner("etcd")));
     for (DiskUsage usage : cluster.site().software(host).diskUsage()) {
+      String path = DIRECTORY + "/" + usage.path();
+      if (path.equals(WAL)) {
+        files.add(VirtualFile.directory(WAL, nowNanos).withOwner("etcd"));
+      }
       files.add(
-          VirtualFile.text(DIRECTORY + "/" + usage.path(), nowNanos, () -> "")
+          VirtualFile.text(path.equals(WAL) ? SEGMENT : path, nowNanos, () -> "")
               .withSize(usage.bytes())
               .withOwner("etcd"));
     }

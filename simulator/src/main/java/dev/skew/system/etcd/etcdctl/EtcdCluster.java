@@ -127,15 +127,17 @@ public record EtcdCluster(Hosts hosts) {
     return Stream.concat(running, installed).findFirst().orElse(ServerOptions.V3_4);
   }
 
-  /** The body of {@code /health}, which has a reason from 3.5. */
-  public String healthPage(NodeId node) {
+  /**
+   * The body of {@code /health}, which has a reason from 3.5. A serializable read needs no leader.
+   */
+  String healthPage(NodeId node, boolean checksAlarm, boolean isLinearizable) {
     Optional<EtcdServer> server = server(node);
     String reason = "";
-    if (server.filter(each -> !each.store().alarms().isEmpty()).isPresent()) {
+    if (checksAlarm && server.filter(each -> !each.store().alarms().isEmpty()).isPresent()) {
       reason = "ALARM NOSPACE";
-    } else if (leaderBehind(node).isEmpty()) {
+    } else if (isLinearizable && leaderBehind(node).isEmpty()) {
       reason = "RAFT NO LEADER";
-    } else if (server.filter(EtcdCluster::answers).isEmpty()) {
+    } else if (isLinearizable && server.filter(EtcdCluster::answers).isEmpty()) {
       reason = "RANGE ERROR:context deadline exceeded";
     }
     return "{\"health\":\"%s\"%s}"

@@ -4,11 +4,19 @@ import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.monitoring.HttpService;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.version.Version;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What a member serves over HTTP on its client port, besides its metrics. */
 public final class EtcdPages implements HttpService {
+
+  private static final Version FIRST_WITH_PROBES = new Version(3, 5, 12);
+  private static final String SERIALIZABLE = "serializable_read";
+  private static final String LINEARIZABLE = "linearizable_read";
 
   @Override
   public String name() {
@@ -20,7 +28,8 @@ public final class EtcdPages implements HttpService {
     EtcdCluster cluster = new EtcdCluster(session.hosts());
     NodeId node = Objects.requireNonNull(request.node());
     String path = request.path();
-    if (!path.equals("/health") && !path.equals("/version")) {
+    boolean hasProbes = cluster.toolVersion(node).compareTo(FIRST_WITH_PROBES) >= 0;
+    if (!path.matches(hasProbes ? "/(health|version|livez|readyz)" : "/(health|version)")) {
       boolean isReal = path.matches("/(?:v[23]\\w*|debug|config|livez|readyz)(?:/.*)?");
       return isReal ? Optional.empty() : Optional.of(Response.NOT_FOUND);
     }
@@ -30,14 +39,45 @@ public final class EtcdPages implements HttpService {
     if (path.equals("/version")) {
       return Optional.of(Response.json(200, cluster.versionPage(node)));
     }
-    if (!request.parameters().isEmpty()) {
-      return Optional.empty(); // exclude and serializable change the check
+    Map<String, List<String>> parameters = request.parameters();
+    if (!hasProbes && !parameters.isEmpty()) {
+      return Optional.empty(); // older versions differ in which of them they read
     }
-    String health = cluster.healthPage(node);
+    List<String> excluded = parameters.getOrDefault("exclude", List.of());
+    if (!path.equals("/health")) {
+      List<String> checks =
+          path.equals("/livez")
+              ? List.of(SERIALIZABLE)
+              : List.of("data_corruption", SERIALIZABLE, LINEARIZABLE);
+      return Optional.of(
+          probe(
+              checks.stream().filter(each -> !excluded.contains(each)).toList(),
+              cluster.healthPage(node, false, true).contains("\"true\""),
+              parameters.containsKey("verbose")));
+    }
+    String health =
+        cluster.healthPage(
+            node,
+            !excluded.contains("NOSPACE"),
+            !parameters.getOrDefault("serializable", List.of()).contains("true"));
     return Optional.of(
         health.contains("\"true\"")
             ? Response.text(200, health)
             : Response.text(503, health + "\n"));
+  }
+
+  private static Response probe(List<String> checks, boolean hasQuorum, boolean isVerbose) {
+    String lines =
+        checks.stream()
+            .map(
+                each ->
+                    each.equals(LINEARIZABLE) && !hasQuorum
+                        ? "[-]" + each + " failed: etcdserver: request timed out\n"
+                        : "[+]" + each + " ok\n")
+            .collect(Collectors.joining());
+    return lines.contains("[-]")
+        ? Response.text(503, lines + "\n")
+        : Response.text(200, (isVerbose ? lines : "") + "ok\n");
   }
 
   @Override
