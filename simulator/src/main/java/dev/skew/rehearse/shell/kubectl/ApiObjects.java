@@ -316,7 +316,7 @@ record ApiObjects(Hosts hosts) {
         age(0),
         VERSION,
         KubeNode.address(node.id()),
-        node.region(),
+        NONE,
         SYSTEM);
   }
 

@@ -161,7 +161,10 @@ record Changes(Request request) {
         deleted + "deleted");
   }
 
-  /** Waits until the kubelet has reported the new pod. On a dead machine, there is none. */
+  /**
+   * Waits until the kubelet has reported the new pod, even with {@code --wait=false}: the old one
+   * would still look ready. On a dead machine, there is no new pod.
+   */
   private Turn deletePod(Resource pod, String success) {
     if (!request.isPowered(pod)) {
       return Turn.done(
@@ -175,19 +178,31 @@ record Changes(Request request) {
     }
     return then(
         change("chaos unit restart --nodes " + pod.name(), success),
-        () ->
-            request.args().isOff("--wait")
-                ? Turn.print("")
-                : new Turn.Sleep(Duration.ofSeconds(1), () -> Turn.print("")));
+        () -> new Turn.Sleep(Duration.ofSeconds(1), () -> Turn.print("")));
   }
 
   Turn patch(List<String> words) {
-    Matcher patch = REPLICAS.matcher(request.args().value("-p", "").replaceAll("\\s", ""));
+    String text = request.args().value("-p", "").replaceAll("\\s", "");
+    if (text.matches("\\{\"spec\":\\{\"unschedulable\":(true|false|null)}}")) {
+      return Request.each(request.targets(words), node -> patchNode(node, text.contains("true")));
+    }
+    Matcher patch = REPLICAS.matcher(text);
     if (!patch.matches()) {
       throw KubectlException.error(
-          "patch supports only replicas, as in '{\"spec\":{\"replicas\":0}}'");
+          "patch supports only unschedulable and replicas, as in '{\"spec\":{\"replicas\":0}}'");
     }
     return scale(words, patch.group(1) == null ? patch.group(2) : patch.group(1), "patched");
+  }
+
+  private Turn patchNode(Resource node, boolean isUnschedulable) {
+    if (node.kind() != Kind.NODE) {
+      throw KubectlException.error("only a node has the field spec.unschedulable");
+    }
+    return request.hosts().premises().isCordoned(request.machine(node).id()) == isUnschedulable
+        ? Turn.print(node.reference() + " patched (no change)")
+        : change(
+            "chaos node " + (isUnschedulable ? "cordon" : "uncordon") + " --nodes " + node.name(),
+            node.reference() + " patched");
   }
 
   /**

@@ -23,11 +23,16 @@ record Get(Request request) {
 
   static final Options OPTIONS =
       Request.GLOBAL
-          .values("-o --output", "--sort-by", "-L --label-columns", "--for", "--types")
+          .values("-o --output", "--sort-by", "-L --label-columns", "--for", "--types", "--raw")
           .flags("--no-headers", "--show-labels", "--ignore-not-found", "-w --watch")
-          .unsupported("--raw --template --watch-only --show-kind -f");
+          .unsupported("--template --watch-only --show-kind -f");
 
   Turn get(List<String> words) {
+    if (request.args().has("--raw")) {
+      throw request.args().value("--raw", "").matches("/?(healthz|livez|readyz).*")
+          ? KubectlException.error("a health endpoint" + KubectlException.NO_CONTROL_PLANE)
+          : KubectlException.unsupported("--raw");
+    }
     return show(() -> request.find(words));
   }
 

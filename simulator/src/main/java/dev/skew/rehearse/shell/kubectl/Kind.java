@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** The resource types, with their names and the columns of {@code kubectl get}. */
 enum Kind {
   POD("Pod", "po", "", "NAME,READY,STATUS,RESTARTS,AGE", "IP,NODE,NOMINATED NODE,READINESS GATES"),
-  NODE("Node", "no", "", "NAME,STATUS,ROLES,AGE,VERSION", "INTERNAL-IP,ZONE,OS-IMAGE"),
+  NODE("Node", "no", "", "NAME,STATUS,ROLES,AGE,VERSION", "INTERNAL-IP,EXTERNAL-IP,OS-IMAGE"),
   DEPLOYMENT(
       "Deployment",
       "deploy",
@@ -36,7 +36,7 @@ enum Kind {
   AUTOSCALER("HorizontalPodAutoscaler", "hpa", ".autoscaling", "NAME", "");
 
   private static final String UNSIMULATED =
-      "(configmap|cm|secret|endpointslice|ingress(e)?|ing|storageclass(e)?|sc|serviceaccount|sa|networkpolic(y|ie)|netpol|componentstatus(e)?|cs|lease|crd|controllerrevision)s?";
+      "(configmap|cm|secret|endpointslice|ingress(e)?|ing|storageclass(e)?|sc|serviceaccount|sa|networkpolic(y|ie)|netpol|lease|crd|controllerrevision)s?";
 
   private final String title;
   private final String shortName;
@@ -58,6 +58,10 @@ enum Kind {
       if (List.of(kind.singular(), kind.plural(), kind.shortName).contains(name)) {
         return kind;
       }
+    }
+    if (name.matches("cs|componentstatus(es)?")) {
+      throw KubectlException.error(
+          "the resource type \"" + typed + "\"" + KubectlException.NO_CONTROL_PLANE);
     }
     if (name.matches(UNSIMULATED)) {
       throw KubectlException.unsupported("the resource type \"" + typed + "\"");

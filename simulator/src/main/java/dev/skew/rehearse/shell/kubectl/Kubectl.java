@@ -42,7 +42,7 @@ final class Kubectl implements Tool {
           "api-resources");
 
   private static final String UNSIMULATED =
-      "create|expose|run|explain|edit|autoscale|certificate|cluster-info|taint|attach|port-forward|proxy|cp|debug|diff|apply|replace|kustomize|label|annotate|completion|api-versions|plugin";
+      "create|expose|run|explain|edit|autoscale|certificate|taint|attach|port-forward|proxy|cp|debug|diff|apply|replace|kustomize|label|annotate|completion|api-versions|plugin";
 
   private static final Options EXEC =
       Request.GLOBAL.values("-c --container").flags("-i --stdin", "-t --tty", "-q --quiet");
@@ -64,6 +64,9 @@ final class Kubectl implements Tool {
               String command = global.operand(0);
               if (command.matches("|help")) {
                 return Turn.print(KubectlTools.USAGE);
+              }
+              if (command.equals("cluster-info")) {
+                throw global.error("kubectl cluster-info" + KubectlException.NO_CONTROL_PLANE);
               }
               if (!COMMANDS.contains(command)) {
                 throw global.error(

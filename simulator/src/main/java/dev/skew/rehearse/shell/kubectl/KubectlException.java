@@ -6,6 +6,10 @@ import java.util.function.Supplier;
 /** A call fails. The message is what kubectl prints. */
 final class KubectlException extends RuntimeException {
 
+  /** Ends the error for a question about the health of Kubernetes itself. */
+  static final String NO_CONTROL_PLANE =
+      " is not supported in the simulation: the control plane is always available and does not use the simulated etcd; use kubectl get nodes or etcdctl endpoint health --cluster";
+
   private static final long serialVersionUID = 1L;
 
   KubectlException(String message) {
