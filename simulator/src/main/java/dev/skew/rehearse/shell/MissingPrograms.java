@@ -10,12 +10,11 @@ final class MissingPrograms {
   private static final String TABLE =
       """
       htop atop btop glances nmon: top
-      sar dstat: mpstat, vmstat, iostat or ip -s link
+      dstat: sar
       iotop smartctl fio hdparm nvme ioping: iostat -x
       ncdu tree: du or find
       pstree: ps -ef
       fuser: lsof
-      killall: pkill
       last: uptime -s
       nft ufw firewall-cmd iptables-restore ip6tables: iptables
       ifconfig route arp nstat iftop nload nethogs: ip or ss

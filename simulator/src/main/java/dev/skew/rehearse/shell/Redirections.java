@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Opens the redirections of one command, runs it, and closes them. */
 final class Redirections {
 
   private static final Map<String, Integer> DEVICES =
       Map.of("/dev/stdin", 0, "/dev/stdout", 1, "/dev/stderr", 2);
+
+  private static final Pattern TCP = Pattern.compile("/dev/tcp/(\\w[\\w.-]*)/(\\d+)");
 
   private final Context context;
   private final List<Supplier<Task<Integer>>> closings = new ArrayList<>();
@@ -76,7 +80,7 @@ final class Redirections {
           descriptor, DEVICES.containsKey(path) ? String.valueOf(DEVICES.get(path)) : path);
     }
     if (path.startsWith("/dev/tcp/") || path.startsWith("/dev/udp/")) {
-      throw Jump.failure(1, "skew: redirection to " + path + " is not supported; use curl or ping");
+      return connect(descriptor, path);
     }
     if (redirect.kind() == Redirect.Kind.READ) {
       try {
@@ -89,6 +93,40 @@ final class Redirections {
     return path.equals(VirtualFiles.NULL)
         ? become(streams.with(descriptor, Sink.NULL))
         : create(descriptor, path, redirect.kind() == Redirect.Kind.APPEND);
+  }
+
+  /** Opens a connection as a port check does. No data can be sent or received. */
+  private Task<Integer> connect(int descriptor, String path) {
+    Matcher address = TCP.matcher(path);
+    if (!address.matches()) {
+      throw Jump.failure(1, "skew: " + path + " is not supported; use /dev/tcp/NODE/PORT");
+    }
+    Sink.Buffer result = new Sink.Buffer();
+    Context probe = context.with(streams.with(2, result));
+    return probe
+        .evaluate("command nc -zv " + address.group(1) + " " + address.group(2))
+        .then(
+            status -> {
+              if (status != 0) {
+                String reason =
+                    result.text().contains("timed out")
+                        ? "Connection timed out"
+                        : result.text().strip().replaceFirst(".*: ", "");
+                throw Jump.failure(1, "bash: " + path + ": " + reason);
+              }
+              Sink unsent =
+                  text -> {
+                    if (!text.isBlank()) {
+                      context
+                          .job()
+                          .print(
+                              true,
+                              "skew: sending data to " + path + " is not supported; use curl\n");
+                    }
+                    return Task.OK;
+                  };
+              return become(streams.with(descriptor, unsent).with(descriptor, Input.of("")));
+            });
   }
 
   private Task<Integer> duplicate(int descriptor, String other) {

@@ -236,7 +236,9 @@ public final class VirtualFiles {
 
   /** A real host has many system files that are absent here, which must not look like a finding. */
   public static FileException notFound(Call call, String path) {
-    return resolve(call, path).matches("/(proc|sys|etc|run|lib|var/log)/.+")
+    return resolve(call, path)
+            .matches(
+                "/(proc|sys|etc|run|lib|var/log)/.+|/var/lib/(cassandra|chrony|kubelet|containerd|docker)(/.*)?")
         ? new FileException("No such file or directory (Skew simulates only some system files)")
         : FileException.notFound();
   }

@@ -16,7 +16,7 @@ public record NetworkCounters(
     long receiveDrops,
     long checksumErrors) {
 
-  static final NetworkCounters ZERO = new NetworkCounters(0, 0, 0, 0, 0, 0, 0, 0);
+  public static final NetworkCounters ZERO = new NetworkCounters(0, 0, 0, 0, 0, 0, 0, 0);
 
   private static final int SEGMENT_BYTES = 1448;
 
@@ -66,7 +66,7 @@ public record NetworkCounters(
         errors);
   }
 
-  NetworkCounters minus(NetworkCounters other) {
+  public NetworkCounters minus(NetworkCounters other) {
     return new NetworkCounters(
         sentBytes - other.sentBytes,
         sentPackets - other.sentPackets,

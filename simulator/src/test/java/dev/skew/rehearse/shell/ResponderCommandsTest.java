@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Types the lines that responders type into one shell, in order, at a cluster with known faults.
@@ -24,10 +24,15 @@ class ResponderCommandsTest {
   private static final Path CASES = Path.of("src/test/resources/shell");
 
   @ParameterizedTest
-  @ValueSource(strings = {"commands.tsv", "wrong-answers.tsv", "runbook-commands.tsv"})
-  void everyLineGetsItsAnswer(String file) throws IOException, ScenarioException {
-    String scenario = Files.readString(CASES.resolve("responder.yaml"));
-    RunRequest request = RunRequest.of(ScenarioReader.read("responder.yaml", scenario), 1);
+  @CsvSource({
+    "commands.tsv, responder.yaml",
+    "wrong-answers.tsv, responder.yaml",
+    "runbook-commands.tsv, responder.yaml",
+    "fault-commands.tsv, faults.yaml"
+  })
+  void everyLineGetsItsAnswer(String file, String scenario) throws IOException, ScenarioException {
+    RunRequest request =
+        RunRequest.of(ScenarioReader.read(scenario, Files.readString(CASES.resolve(scenario))), 1);
     List<String> rows = Files.readAllLines(CASES.resolve(file));
     SoftAssertions all = new SoftAssertions();
 

@@ -7,6 +7,8 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.host.NetworkCounters;
+import dev.skew.world.host.NetworkInterface;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,8 +41,10 @@ record Connections(Node node, Arguments args) {
           Node.tool(
               "netstat",
               "list a node's TCP sockets, in the format of net-tools",
-              "-tlnp\n-tanp",
-              options("netstat").unsupported("-s --statistics -i -r -e -o -c -x -6"),
+              "-tlnp\n-tanp\n-i\n-s",
+              options("netstat")
+                  .flags("-s --statistics", "-i --interfaces")
+                  .unsupported("-r -e -o -c -x -6"),
               (node, args) -> new Connections(node, args).netstat()));
 
   /** A state, with its names in the two tools. */
@@ -105,7 +109,45 @@ record Connections(Node node, Arguments args) {
                     each, task -> " users:((\"" + task.name() + "\",pid=" + task.pid() + "))")));
   }
 
+  private Turn interfaces() {
+    NetworkInterface nic = node.os().network();
+    NetworkCounters counters = nic.counters();
+    return Turn.print(
+        "Kernel Interface table\nIface             MTU    RX-OK RX-ERR RX-DRP RX-OVR    TX-OK TX-ERR TX-DRP TX-OVR Flg\n"
+            + Text.format(
+                "eth0             1500 %8d %6d %6d 0      %8d %6d %6d      0 BMRU",
+                counters.receivedPackets(),
+                nic.receiveErrors(),
+                counters.receiveDrops(),
+                counters.sentPackets(),
+                nic.sendErrors(),
+                counters.sendDrops()));
+  }
+
+  private Turn statistics() {
+    NetworkCounters counters = node.os().network().counters();
+    String out =
+        Text.format(
+            """
+        Tcp:
+            %d connections established
+            %d segments received
+            %d segments sent out
+            %d segments retransmitted
+            %d bad segments received
+        """,
+            established(),
+            counters.receivedPackets(),
+            counters.sentPackets() - counters.retransmissions(),
+            counters.retransmissions(),
+            counters.checksumErrors());
+    return Turn.done(new ShellAnswer(out, "note: only these counters are simulated\n", 0));
+  }
+
   private Turn netstat() throws OptionException {
+    if (args.has("-s") || args.has("-i")) {
+      return args.has("-s") ? statistics() : interfaces();
+    }
     String scope =
         args.has("-a")
             ? "servers and established"

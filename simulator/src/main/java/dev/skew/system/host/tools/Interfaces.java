@@ -52,7 +52,8 @@ final class Interfaces {
     }
     if (List.of("set", "add", "del", "delete", "flush", "replace").contains(args.operand(1))) {
       throw args.error(
-          args.operand(1) + " is not supported; to reset the link, run ethtool -r eth0");
+          args.operand(1)
+              + " is not supported; ethtool -r eth0 resets the link, and iptables -A INPUT -j DROP cuts a node off");
     }
     String device =
         args.operandsFrom(1).stream().filter(word -> !SHOW.contains(word)).findFirst().orElse("");

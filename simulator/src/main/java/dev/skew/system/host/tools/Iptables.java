@@ -47,10 +47,10 @@ record Iptables(Node node, Arguments args) {
               "-t --table",
               "-p --protocol",
               "-i --in-interface",
-              "-o --out-interface")
+              "-o --out-interface",
+              "--dport --sport --dports --sports --destination-port --source-port")
           .unsupported(
-              "--dport --sport --dports --sports --destination-port --source-port --state --ctstate --comment --reject-with",
-              "-N --new-chain -Z --zero -R --replace")
+              "--state --ctstate --comment --reject-with", "-N --new-chain -Z --zero -R --replace")
           .exitCode(2);
 
   static final List<ToolSpec> ALL =
@@ -90,6 +90,9 @@ record Iptables(Node node, Arguments args) {
     List<String> given = COMMANDS.stream().filter(args::has).toList();
     if (given.size() != 1) {
       throw args.error("expected exactly one of " + String.join(", ", COMMANDS));
+    }
+    if (args.has("--dport")) {
+      throw args.error("rules for ports are not supported; match a node with -s or -d");
     }
     String command = given.get(0);
     if (args.value("-t", "").matches("nat|mangle|raw") && command.matches("-[FX]")) {
@@ -193,7 +196,8 @@ record Iptables(Node node, Arguments args) {
     requireValue("-o", "eth0");
     String target = args.value("-j", "");
     if (!target.equals("DROP") && !target.equals("ACCEPT")) {
-      throw args.error("only -j DROP and -j ACCEPT are supported");
+      throw args.error(
+          "only -j DROP and -j ACCEPT are supported; the simulated network sends no rejections");
     }
     return new Rule(
         chain,

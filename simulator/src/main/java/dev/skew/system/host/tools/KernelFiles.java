@@ -1,5 +1,6 @@
 package dev.skew.system.host.tools;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.VirtualFile;
@@ -8,15 +9,17 @@ import dev.skew.world.host.Memory;
 import dev.skew.world.host.NetworkCounters;
 import dev.skew.world.host.NetworkInterface;
 import dev.skew.world.host.OperatingSystem;
+import dev.skew.world.node.DiskCounters;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The files below {@code /proc}, and those in {@code /etc} that name hosts. */
+/** The files below {@code /proc} and {@code /sys}, and those in {@code /etc} that name hosts. */
 record KernelFiles(Hosts hosts) implements FileSource {
 
   private static final String OS_RELEASE =
@@ -54,6 +57,7 @@ record KernelFiles(Hosts hosts) implements FileSource {
                       VirtualFile.text(
                           "/proc/sys/" + key.replace('.', '/'), now, () -> value + "\n")));
       files.addAll(counters(os, now));
+      files.addAll(interfaceFiles(os.network(), now));
       files.add(VirtualFile.text("/proc/meminfo", now, () -> meminfo(os.memory())));
       files.add(
           VirtualFile.text(
@@ -95,11 +99,50 @@ record KernelFiles(Hosts hosts) implements FileSource {
                                     + " "
                                     + each.mountpoint()
                                     + " ext4 rw,relatime 0 0"))),
+        VirtualFile.text("/proc/diskstats", now, () -> diskStatistics(os)),
         VirtualFile.text("/proc/net/dev", now, () -> devices(os.network())),
         VirtualFile.text("/proc/pressure/cpu", now, () -> pressure(activity.cpuStallSeconds())),
         VirtualFile.text("/proc/pressure/io", now, () -> pressure(activity.ioStallSeconds())),
         VirtualFile.text(
             "/proc/pressure/memory", now, () -> pressure(activity.memoryStallSeconds())));
+  }
+
+  private static String diskStatistics(OperatingSystem os) {
+    DiskCounters disk = os.disk();
+    return Text.format(
+        "   8       0 sda %d 0 %d %d %d 0 %d %d %d %d %d\n",
+        disk.reads(),
+        disk.readBytes() / 512,
+        disk.readNanos() / SimTime.MILLISECOND,
+        disk.writes(),
+        disk.writtenBytes() / 512,
+        disk.writeNanos() / SimTime.MILLISECOND,
+        os.diskRequestsInFlight(),
+        disk.busyNanos() / SimTime.MILLISECOND,
+        disk.weightedNanos() / SimTime.MILLISECOND);
+  }
+
+  private static List<VirtualFile> interfaceFiles(NetworkInterface nic, long now) {
+    Map<String, Supplier<Object>> values = new LinkedHashMap<>();
+    values.put("operstate", () -> "up");
+    values.put("mtu", () -> 1500);
+    values.put("duplex", () -> nic.hasErrors() ? "half" : "full");
+    values.put("statistics/rx_bytes", () -> nic.counters().receivedBytes());
+    values.put("statistics/rx_packets", () -> nic.counters().receivedPackets());
+    values.put("statistics/rx_dropped", () -> nic.counters().receiveDrops());
+    values.put("statistics/rx_errors", nic::receiveErrors);
+    values.put("statistics/tx_bytes", () -> nic.counters().sentBytes());
+    values.put("statistics/tx_packets", () -> nic.counters().sentPackets());
+    values.put("statistics/tx_dropped", () -> nic.counters().sendDrops());
+    values.put("statistics/tx_errors", nic::sendErrors);
+    return values.entrySet().stream()
+        .map(
+            each ->
+                VirtualFile.text(
+                    "/sys/class/net/eth0/" + each.getKey(),
+                    now,
+                    () -> each.getValue().get() + "\n"))
+        .toList();
   }
 
   private static String devices(NetworkInterface nic) {
@@ -118,9 +161,11 @@ record KernelFiles(Hosts hosts) implements FileSource {
             counters.sendDrops());
   }
 
-  /** The total is in microseconds. The moving averages are not simulated. */
+  /** The total is in microseconds. The moving averages and full stalls are not simulated. */
   private static String pressure(double stallSeconds) {
-    return Text.format("some avg10=- avg60=- avg300=- total=%.0f\n", stallSeconds * 1e6);
+    return Text.format(
+        "some avg10=- avg60=- avg300=- total=%.0f\nfull avg10=- avg60=- avg300=- total=-\n",
+        stallSeconds * 1e6);
   }
 
   /** The kernel parameters, by their sysctl names. */

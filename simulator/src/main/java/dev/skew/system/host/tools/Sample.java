@@ -1,13 +1,23 @@
 package dev.skew.system.host.tools;
 
 import dev.skew.world.host.Activity;
+import dev.skew.world.host.NetworkCounters;
 import dev.skew.world.node.DiskCounters;
 
 /** The cumulative counters of a host at one time, or their increase over an interval. */
 record Sample(
-    double seconds, double user, double system, double iowait, double idle, DiskCounters disk) {
+    double seconds,
+    double user,
+    double system,
+    double iowait,
+    double idle,
+    DiskCounters disk,
+    NetworkCounters network,
+    long receiveErrors,
+    long sendErrors) {
 
-  static final Sample BOOT = new Sample(0, 0, 0, 0, 0, DiskCounters.ZERO);
+  static final Sample BOOT =
+      new Sample(0, 0, 0, 0, 0, DiskCounters.ZERO, NetworkCounters.ZERO, 0, 0);
 
   static Sample of(Node node) {
     Activity cpu = node.os().activity();
@@ -17,7 +27,10 @@ record Sample(
         cpu.systemSeconds(),
         cpu.iowaitSeconds(),
         cpu.idleSeconds(),
-        node.os().disk());
+        node.os().disk(),
+        node.os().network().counters(),
+        node.os().network().receiveErrors(),
+        node.os().network().sendErrors());
   }
 
   /** The increase since an earlier sample, or since boot if the host has rebooted. */
@@ -30,7 +43,10 @@ record Sample(
             system - earlier.system,
             iowait - earlier.iowait,
             idle - earlier.idle,
-            disk.minus(earlier.disk));
+            disk.minus(earlier.disk),
+            network.minus(earlier.network),
+            receiveErrors - earlier.receiveErrors,
+            sendErrors - earlier.sendErrors);
   }
 
   /** A CPU mode's percentage of all CPU time. */

@@ -51,6 +51,15 @@ final class Signals {
                   "[-9] [-f] PATTERN",
                   PKILL,
                   Signals::pkill)),
+          withSignal(
+              Node.tool(
+                  "killall",
+                  "send a signal to processes by their exact name",
+                  "[-9] NAME...",
+                  Options.gnu("killall")
+                      .values("-s --signal")
+                      .unsupported("-e -i -I -q -r -u -v -w"),
+                  Signals::killAll)),
           Node.tool(
               "pgrep", "find processes by name", "[-a|-l|-c] [-f] PATTERN", PGREP, Signals::pgrep),
           Node.tool(
@@ -104,6 +113,22 @@ final class Signals {
     String signal = signal(args);
     List<Task> tasks = matching(node, args);
     return tasks.isEmpty() ? Turn.fail(1, "") : Steps.each(tasks, task -> send(node, task, signal));
+  }
+
+  private static Turn killAll(Node node, Arguments args) throws OptionException {
+    if (args.operands().isEmpty()) {
+      throw args.error("name a process");
+    }
+    String signal = signal(args);
+    return Steps.each(
+        args.operands(),
+        name -> {
+          List<Task> tasks =
+              Task.list(node).stream().filter(task -> task.name().equals(name)).toList();
+          return tasks.isEmpty()
+              ? Turn.fail(1, name + ": no process found")
+              : Steps.each(tasks, task -> send(node, task, signal));
+        });
   }
 
   private static Turn pgrep(Node node, Arguments args) throws OptionException {

@@ -11,12 +11,14 @@ import dev.skew.rehearse.shell.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The listening sockets of a node, and {@code nc -z}. */
 final class Sockets {
 
   private static final int SSH_PORT = 22;
+  private static final int MAX_PORTS = 100;
 
   /** Linux gives up a connection attempt after six retries. */
   private static final String CONNECT_TIMEOUT_SECONDS = "127";
@@ -32,7 +34,7 @@ final class Sockets {
           new ToolSpec(
                   "nc",
                   "check whether a port accepts connections",
-                  "ssh NODE nc -z [-v] [-w SECONDS] OTHER PORT\n",
+                  "ssh NODE nc -z [-v] [-w SECONDS] OTHER PORT...\n",
                   ToolSpec.EVERYWHERE,
                   session -> call -> NC.run(call, args -> nc(session.hosts(), call, args)))
               .completing(NC));
@@ -56,7 +58,7 @@ final class Sockets {
   }
 
   private static Turn nc(Hosts hosts, Call call, Arguments args) throws OptionException {
-    if (!args.has("-z") || args.operands().size() != 2) {
+    if (!args.has("-z") || args.operands().size() < 2) {
       throw args.error("only nc -z NODE PORT is supported");
     }
     Route route =
@@ -70,30 +72,54 @@ final class Sockets {
                             + "\" port "
                             + args.operand(1)
                             + ": Name or service not known"));
-    int port = (int) Text.number(args, args.operand(1), 1, 65_535);
-    String failure = "nc: connect to " + route.nameAndAddress() + " port " + port + " (tcp) ";
-    return connect(
-        route,
-        1,
-        Text.number(args, args.value("-w", CONNECT_TIMEOUT_SECONDS), 1, 3600),
-        isReached -> {
-          boolean isOpen =
-              isReached
-                  && listeners(new Node(hosts, route.to(), call)).stream()
-                      .anyMatch(each -> each.port() == port);
-          String text =
-              isOpen
-                  ? "Connection to "
-                      + route.nameAndAddress()
-                      + " "
-                      + port
-                      + " port [tcp/*] succeeded!"
-                  : failure
-                      + (isReached
-                          ? "failed: Connection refused"
-                          : "timed out: Operation now in progress");
-          return Turn.fail(isOpen ? 0 : 1, args.has("-v") ? text : "");
-        });
+    List<Integer> ports = ports(args);
+    double timeoutSeconds = Text.number(args, args.value("-w", CONNECT_TIMEOUT_SECONDS), 1, 3600);
+    List<Integer> open = new ArrayList<>();
+    return Steps.each(
+            ports,
+            port ->
+                connect(
+                    route,
+                    1,
+                    timeoutSeconds,
+                    isReached -> {
+                      boolean isOpen =
+                          isReached
+                              && listeners(new Node(hosts, route.to(), call)).stream()
+                                  .anyMatch(each -> each.port() == port);
+                      if (isOpen) {
+                        open.add(port);
+                      }
+                      return Turn.fail(
+                          0, args.has("-v") ? report(route, port, isReached, isOpen) : "");
+                    }))
+        .andThen(answer -> Turn.done(answer.withExitCode(open.isEmpty() ? 1 : 0)));
+  }
+
+  /** The operands are ports or ranges of ports. */
+  private static List<Integer> ports(Arguments args) throws OptionException {
+    List<Integer> ports = new ArrayList<>();
+    for (String operand : args.operandsFrom(1)) {
+      String[] ends = operand.split("-", 2);
+      int first = (int) Text.number(args, ends[0], 1, 65_535);
+      int last = (int) Text.number(args, ends[ends.length - 1], first, 65_535);
+      if (ports.size() + last - first >= MAX_PORTS) {
+        throw args.error("at most " + MAX_PORTS + " ports are supported");
+      }
+      IntStream.rangeClosed(first, last).forEach(ports::add);
+    }
+    return ports;
+  }
+
+  private static String report(Route route, int port, boolean isReached, boolean isOpen) {
+    return isOpen
+        ? "Connection to " + route.nameAndAddress() + " " + port + " port [tcp/*] succeeded!"
+        : "nc: connect to "
+            + route.nameAndAddress()
+            + " port "
+            + port
+            + " (tcp) "
+            + (isReached ? "failed: Connection refused" : "timed out: Operation now in progress");
   }
 
   /** Sends SYNs with exponential backoff until one is answered or the time is up. */

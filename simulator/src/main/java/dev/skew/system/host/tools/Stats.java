@@ -4,18 +4,13 @@ import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
-import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.host.Activity;
 import dev.skew.world.host.Memory;
 import dev.skew.world.node.DiskCounters;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
@@ -23,8 +18,16 @@ import java.util.stream.IntStream;
  */
 final class Stats {
 
-  /** Without a count, the real tools run until they are interrupted. */
-  private static final String DEFAULT_COUNT = "10";
+  private static final String HEADER =
+      """
+      procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----
+       r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st
+      """;
+  private static final String WIDE_HEADER =
+      """
+      --procs-- -----------------------memory---------------------- ---swap-- -----io---- -system-- --------cpu--------
+         r    b         swpd         free         buff        cache   si   so    bi    bo   in   cs  us  sy  id  wa  st
+      """;
 
   static final List<ToolSpec> ALL =
       List.of(
@@ -51,52 +54,16 @@ final class Stats {
               "[-P ALL] [SECONDS [COUNT]]",
               Options.gnu("mpstat").flags("-u").values("-P"),
               Stats::mpstat),
-          Node.tool(
-              "pidstat",
-              "sample the CPU use of a node's processes",
-              "[-p PID] [SECONDS [COUNT]]",
-              Options.gnu("pidstat").flags("-u").values("-p").unsupported("-d -r -w -t"),
-              Stats::pidstat));
-
-  /** Remembers the previous sample. */
-  private static final class Meter {
-    private final Node node;
-    private Sample previous = Sample.BOOT;
-
-    Meter(Node node) {
-      this.node = node;
-    }
-
-    Sample next() {
-      Sample now = Sample.of(node);
-      Sample increase = now.since(previous);
-      previous = now;
-      return increase;
-    }
-  }
+          Pidstat.SPEC,
+          Sar.SPEC);
 
   private Stats() {}
 
-  private static Turn run(
-      Node node, Arguments args, boolean skipsFirst, String header, Function<Sample, String> report)
-      throws OptionException {
-    List<String> operands =
-        args.operands().stream().filter(each -> !each.matches("(/dev/)?sda\\d?")).toList();
-    Duration interval =
-        Text.seconds(operands.isEmpty() ? 1 : Text.number(args, operands.get(0), 1, 3600));
-    long count =
-        operands.isEmpty()
-            ? 1
-            : (long)
-                Text.number(args, operands.size() > 1 ? operands.get(1) : DEFAULT_COUNT, 1, 1000);
-    Meter meter = new Meter(node);
-    Supplier<Turn> reports =
-        () -> Steps.repeat(node, count, interval, () -> report.apply(meter.next()));
-    if (skipsFirst && !operands.isEmpty()) {
-      meter.next();
-      return new Turn.Output(ShellAnswer.of(header), () -> new Turn.Sleep(interval, reports));
-    }
-    return new Turn.Output(ShellAnswer.of(header), reports);
+  private static Sampler sampler(Node node, Arguments args) throws OptionException {
+    return new Sampler(
+        node,
+        args,
+        args.operands().stream().filter(each -> !each.matches("(/dev/)?sda\\d?")).toList());
   }
 
   private static Turn vmstat(Node node, Arguments args) throws OptionException {
@@ -108,42 +75,33 @@ final class Stats {
           case "M" -> 1 << 20;
           default -> throw args.error("-S requires k, K, m or M (default is KiB)");
         };
-    String header =
-        """
-      procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----
-       r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st
-      """;
-    return run(
-        node,
-        args,
-        false,
-        header,
-        sample -> {
-          Memory memory = node.os().memory();
-          Activity tasks = node.os().activity();
-          return Text.format(
-              "%2.0f %2.0f      0 %6d %6d %6d    0    0 %5.0f %5.0f    -    - %2.0f %2.0f %2.0f %2.0f  0",
-              tasks.running(),
-              tasks.blocked(),
-              memory.freeBytes() / unit,
-              memory.buffersBytes() / unit,
-              (memory.cachedBytes() + memory.reclaimableSlabBytes()) / unit,
-              sample.perSecond((double) sample.disk().readBytes() / 1024),
-              sample.perSecond((double) sample.disk().writtenBytes() / 1024),
-              sample.percent(sample.user()),
-              sample.percent(sample.system()),
-              sample.percent(sample.idle()),
-              sample.percent(sample.iowait()));
-        });
-  }
-
-  private static String banner(Node node) {
-    return Text.format(
-        "Linux %s (%s) \t%s \t_x86_64_\t(%d CPU)\n\n",
-        SystemTools.KERNEL_RELEASE,
-        node.id(),
-        Dates.format(node.dateNanos(), "%D"),
-        node.os().spec().cores());
+    boolean isWide = args.has("-w");
+    String row =
+        isWide
+            ? "%4.0f %4.0f            0 %12d %12d %12d    0    0 %5.0f %5.0f    -    - %3.0f %3.0f %3.0f %3.0f   0"
+            : "%2.0f %2.0f      0 %6d %6d %6d    0    0 %5.0f %5.0f    -    - %2.0f %2.0f %2.0f %2.0f  0";
+    return sampler(node, args)
+        .run(
+            false,
+            isWide ? WIDE_HEADER : HEADER,
+            sample -> {
+              Memory memory = node.os().memory();
+              Activity tasks = node.os().activity();
+              return String.format(
+                  Locale.ROOT,
+                  row,
+                  tasks.running(),
+                  tasks.blocked(),
+                  memory.freeBytes() / unit,
+                  memory.buffersBytes() / unit,
+                  (memory.cachedBytes() + memory.reclaimableSlabBytes()) / unit,
+                  sample.perSecond((double) sample.disk().readBytes() / 1024),
+                  sample.perSecond((double) sample.disk().writtenBytes() / 1024),
+                  sample.percent(sample.user()),
+                  sample.percent(sample.system()),
+                  sample.percent(sample.idle()),
+                  sample.percent(sample.iowait()));
+            });
   }
 
   /** Work is spread evenly, so all CPUs have the same figures. */
@@ -155,76 +113,37 @@ final class Stats {
         IntStream.range(-1, args.has("-P") ? node.os().spec().cores() : 0)
             .mapToObj(cpu -> cpu < 0 ? "all" : Integer.toString(cpu))
             .toList();
-    return run(
-        node,
-        args,
-        true,
-        banner(node)
-            + time(node)
-            + "     CPU    %usr   %nice    %sys %iowait    %irq   %soft  %steal  %guest  %gnice   %idle\n",
-        sample ->
-            Text.lines(
-                cpus.stream()
-                    .map(
-                        cpu ->
-                            Text.format(
-                                "%s %7s %7.2f    0.00 %7.2f %7.2f    0.00    0.00    0.00    0.00    0.00 %7.2f",
-                                time(node),
-                                cpu,
-                                sample.percent(sample.user()),
-                                sample.percent(sample.system()),
-                                sample.percent(sample.iowait()),
-                                sample.percent(sample.idle())))));
-  }
-
-  /** Lists the processes that have used the CPU, or the selected one. */
-  private static Turn pidstat(Node node, Arguments args) throws OptionException {
-    Map<Integer, Long> before = new TreeMap<>();
-    if (!args.operands().isEmpty()) {
-      Task.list(node).forEach(task -> before.put(task.pid(), task.cpuNanos()));
-    }
-    return run(
-        node,
-        args,
-        true,
-        banner(node) + time(node) + "      PID    %CPU  Command\n",
-        sample -> {
-          StringBuilder out = new StringBuilder();
-          for (Task task : Task.list(node)) {
-            long used = task.cpuNanos() - before.getOrDefault(task.pid(), 0L);
-            before.put(task.pid(), task.cpuNanos());
-            if (args.value("-p")
-                .map(pid -> pid.equals("ALL") || pid.equals(Integer.toString(task.pid())))
-                .orElse(used > 0)) {
-              out.append(
-                  Text.format(
-                      "%s %8d %7.2f  %s\n",
-                      time(node),
-                      task.pid(),
-                      sample.perSecond((double) Math.max(0, used) / 1e7),
-                      task.name()));
-            }
-          }
-          return out.toString();
-        });
-  }
-
-  private static String time(Node node) {
-    return Dates.format(node.dateNanos(), "%T");
+    return sampler(node, args)
+        .runWithAverage(
+            Sampler.banner(node)
+                + Sampler.time(node)
+                + "     CPU    %usr   %nice    %sys %iowait    %irq   %soft  %steal  %guest  %gnice   %idle\n",
+            (time, sample) ->
+                Text.lines(
+                    cpus.stream()
+                        .map(
+                            cpu ->
+                                Text.format(
+                                    "%s %7s %7.2f    0.00 %7.2f %7.2f    0.00    0.00    0.00    0.00    0.00 %7.2f",
+                                    time,
+                                    cpu,
+                                    sample.percent(sample.user()),
+                                    sample.percent(sample.system()),
+                                    sample.percent(sample.iowait()),
+                                    sample.percent(sample.idle())))));
   }
 
   private static Turn iostat(Node node, Arguments args) throws OptionException {
-    return run(
-        node,
-        args,
-        args.has("-y"),
-        banner(node),
-        sample ->
-            (args.has("-t") ? Dates.format(node.dateNanos(), "%D %T%n") : "")
-                + (args.has("-c") || !args.has("-d") ? cpu(sample) : "")
-                + (args.has("-d") || !args.has("-c")
-                    ? device(sample, args).replace("kB", args.has("-m") ? "MB" : "kB")
-                    : ""));
+    return sampler(node, args)
+        .run(
+            args.has("-y"),
+            Sampler.banner(node),
+            sample ->
+                (args.has("-t") ? Dates.format(node.dateNanos(), "%D %T%n") : "")
+                    + (args.has("-c") || !args.has("-d") ? cpu(sample) : "")
+                    + (args.has("-d") || !args.has("-c")
+                        ? device(sample, args).replace("kB", args.has("-m") ? "MB" : "kB")
+                        : ""));
   }
 
   private static String cpu(Sample sample) {

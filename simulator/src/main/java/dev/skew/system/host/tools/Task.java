@@ -101,8 +101,18 @@ record Task(
     };
   }
 
+  /** A server that has another well-known name shows it in its command line, for grep. */
   String command() {
-    return (kind == Kind.SERVER || kind == Kind.NEIGHBOR ? "/usr/bin/" : "/usr/sbin/") + name;
+    if (kind != Kind.SERVER) {
+      return (kind == Kind.NEIGHBOR ? "/usr/bin/" : "/usr/sbin/") + name;
+    }
+    return "/usr/"
+        + KnownServer.ofUnit(name).aliases().stream()
+            .findFirst()
+            .map(alias -> "lib/" + alias)
+            .orElse("bin")
+        + "/"
+        + name;
   }
 
   /** The date of its start, to the nearest second. */

@@ -147,6 +147,16 @@ class LineEditorTest {
   }
 
   @Test
+  void tabListsTheCandidatesThatDiffer() throws IOException {
+    press("ssh etcd-\t");
+
+    Poll.until(
+        () -> screen.toString(UTF_8).replaceAll("\u001b\\[\\d*m", "").contains("etcd-0   etcd-1"));
+    enter("\t0", 1);
+    assertThat(session.lines).containsExactly("ssh etcd-0");
+  }
+
+  @Test
   void controlCDiscardsTheLine() throws IOException {
     press("reboot");
     awaitScreen("reboot");
