@@ -48,7 +48,7 @@ record MysqlAdminClient(Hosts hosts, MysqlClient client) implements Tool {
                   .orElseThrow(
                       () -> args.error("no server specified; use -h NODE, or run it on the node"));
           return server
-              .failure()
+              .loginFailure(args)
               .map(
                   error ->
                       Turn.fail(

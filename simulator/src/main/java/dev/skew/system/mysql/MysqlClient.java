@@ -67,7 +67,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
       return Turn.print(version("mysql"));
     }
     Optional<MysqlConnection> connection = MysqlConnection.of(hosts, call, args);
-    Optional<String> failure = connection.flatMap(MysqlConnection::failure);
+    Optional<String> failure = connection.flatMap(server -> server.loginFailure(args));
     if (failure.isPresent()) {
       return Turn.fail(1, failure.get());
     }
@@ -154,17 +154,20 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
             : form.answer().apply(typed, server.report());
       }
     }
-    return fallback(statement, show);
+    return fallback(statement, show, connection);
   }
 
-  private static Turn fallback(String statement, ShowStatements show) {
+  private static Turn fallback(
+      String statement, ShowStatements show, Optional<MysqlConnection> connection) {
     Matcher table = SERVER_SCHEMA.matcher(statement);
     if (QUERY.matcher(statement).matches()) {
       if (table.find()) {
         throw StatementException.unsupported(
             "no table " + table.group() + "; man mysql lists the tables");
       }
-      return show.ask(statement);
+      return connection.isEmpty()
+          ? show.ask(statement)
+          : show.ask(statement, connection.get().report());
     }
     throw SQL.matcher(statement).matches()
         ? StatementException.unsupported("man mysql lists the statements")

@@ -6,8 +6,11 @@ import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.world.replica.Account;
+import dev.skew.world.replica.ServerView;
 import dev.skew.world.topology.NodeId;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A client's connection to a server. It is checked again for each statement. */
@@ -15,7 +18,9 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
 
   static final int PORT = 3306;
 
-  /** The options of all clients. Any user and password connect as the administrator. */
+  /**
+   * The options of all clients. Any password is accepted, and statements run as the administrator.
+   */
   static Options options(String tool) {
     return Options.gnu(tool)
         .values(
@@ -74,6 +79,32 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
             ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (111)"
             : "ERROR 2003 (HY000): Can't connect to MySQL server on '%s:%d' (%d)"
                 .formatted(host, port, reach == Hosts.Reach.SILENT ? 110 : 111));
+  }
+
+  /**
+   * The same for a login. The accounts of applications can be locked or find no free connection.
+   */
+  Optional<String> loginFailure(Arguments args) {
+    String user = args.value("-u", "");
+    return failure()
+        .or(
+            () ->
+                Stream.of(Account.values())
+                    .filter(account -> account.label().equals(user))
+                    .findFirst()
+                    .flatMap(this::refusal));
+  }
+
+  private Optional<String> refusal(Account account) {
+    ServerView view = report().view();
+    if (view.isOutOfConnections()) {
+      return Optional.of("ERROR 1040 (HY000): Too many connections");
+    }
+    return view.isLocked(account)
+        ? Optional.of(
+            "ERROR 3118 (HY000): Access denied for user '%s'@'%s'. Account is locked."
+                .formatted(account.label(), origin()))
+        : Optional.empty();
   }
 
   /** The current state of the server. */

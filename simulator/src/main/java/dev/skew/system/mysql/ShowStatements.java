@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String client) {
   /** At most a few wildcards, which bounds the time to match. */
-  private static final String LIKE = "(?: like ['\"]((?:\\w*%){0,6}\\w*)['\"])?";
+  private static final String LIKE =
+      "(?: (?:where variable_name )?like ['\"]((?:[\\w\\\\]*%){0,6}[\\w\\\\]*)['\"])?";
 
   List<StatementForm> forms() {
     return List.of(
@@ -41,7 +42,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
             "show (?:global )?status" + LIKE,
             (typed, server) -> list(GlobalStatus.ALL, typed.group(1), server)),
         StatementForm.of(
-            "show (?:global )?variables" + LIKE,
+            "show (?:global |session )?variables" + LIKE,
             (typed, server) -> list(GlobalVariables.ALL, typed.group(1), server)),
         StatementForm.of(
             "show (global )?(variables|status) where variable_name (?:in\\s*\\((.*)\\)|=\\s*(\\S+))",
@@ -57,6 +58,9 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
         StatementForm.of(
             "show tables(?: (?:from|in) app)?",
             (typed, server) -> print(List.of("Tables_in_app"), Stream.of(row("kv")))),
+        StatementForm.of(
+            "desc(?:ribe)? (?:app\\.)?kv",
+            (typed, server) -> MysqlActs.unsupported("app.kv has the columns k and v")),
         StatementForm.of("use `?(\\w+)`?", (typed, server) -> use(typed.group(1))),
         StatementForm.of(
             "select .*" + SystemTable.NAMES.pattern() + ".*",
@@ -109,7 +113,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
   private Turn list(List<Reading> readings, @Nullable String like, ServerReport server) {
     Pattern names =
         Pattern.compile(
-            like == null ? ".*" : like.replace('_', '.').replace("%", ".*"),
+            like == null ? ".*" : like.replace("\\", "").replace('_', '.').replace("%", ".*"),
             Pattern.CASE_INSENSITIVE);
     if (readings.stream().noneMatch(each -> names.matcher(each.name()).matches())) {
       return Turn.fail(
@@ -170,8 +174,13 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
 
   private Turn selectList(Matcher typed, ServerReport server) {
     return SelectList.hasOperators(typed.group(1))
-        ? ask(new SqlDialect(values(server)).translate("SELECT " + typed.group(1)), typed.group())
+        ? ask("SELECT " + typed.group(1), server)
         : print(values(server).evaluate(typed.group(1)));
+  }
+
+  /** Runs a query in MySQL's dialect that names none of the server's tables. */
+  Turn ask(String query, ServerReport server) {
+    return ask(new SqlDialect(values(server)).translate(query), query);
   }
 
   private SelectList values(ServerReport server) {
@@ -218,6 +227,9 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
   private static String note(String error) {
     if (error.contains("unknown column")) {
       return "note: Skew simulates only some columns; SELECT * shows them";
+    }
+    if (error.contains("unknown table")) {
+      return "note: man mysql lists the tables of a server";
     }
     return error.contains("Function with name")
         ? "note: most of MySQL's own functions are not supported in Skew"
