@@ -21,7 +21,7 @@ final class MissingPrograms {
       telnet nmap ncat socat: nc -zv
       tcpdump tshark iperf iperf3 tracepath fping: ping or mtr
       crictl docker ctr nerdctl podman helm k9s stern kubectx kubens: kubectl
-      chronyd ntpd sntp ntpdig hwclock: chronyc makestep or ntpdate
+      sntp ntpdig hwclock: chronyc makestep or ntpdate
       ntpstat: timedatectl
       logrotate: truncate
       shutdown poweroff halt: reboot

@@ -47,6 +47,18 @@ final class TimeSupport {
             "",
             shell -> new Chronyc(shell.hosts())),
         new ToolSpec(
+            "chronyd",
+            "measure or step a node's clock once",
+            "ssh NODE sudo chronyd -q|-Q ['server NAME iburst']\n",
+            "",
+            shell -> new OneShotSync(shell.hosts(), true)),
+        new ToolSpec(
+            "ntpd",
+            "step a node's clock once",
+            "ssh NODE sudo ntpd -gq [NAME]\n",
+            "",
+            shell -> new OneShotSync(shell.hosts(), false)),
+        new ToolSpec(
             "ntpdate",
             "step a node's clock to NTP time",
             "ssh NODE sudo ntpdate -b pool.ntp.org\nssh NODE ntpdate -q pool.ntp.org\n",

@@ -1,0 +1,102 @@
+package dev.skew.system.host;
+
+import dev.skew.rehearse.shell.Acts;
+import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.Dates;
+import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.OptionException;
+import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.Tool;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.host.tools.HostTools;
+import dev.skew.world.clock.NodeSources;
+import dev.skew.world.clock.NtpServer;
+import dev.skew.world.node.TimeDaemon;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** {@code chronyd -q}, {@code chronyd -Q} and {@code ntpd -gq}, which ask one server and exit. */
+record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
+
+  private static final Options CHRONYD =
+      Options.gnu("chronyd").flags("-q", "-Q", "-4").values("-t");
+  private static final Options NTPD =
+      Options.gnu("ntpd").flags("-q --quit", "-g --panicgate", "-n --nofork", "-4");
+
+  /** ntpd slews a smaller offset. */
+  private static final double STEP_THRESHOLD_SECONDS = 0.128;
+
+  @Override
+  public Turn run(Call call) {
+    NodeId host = call.host();
+    return host == null
+        ? HostTools.notOnBastion(call)
+        : (isChrony ? CHRONYD : NTPD).run(call, args -> run(host, args));
+  }
+
+  private Turn run(NodeId host, Arguments args) throws OptionException {
+    boolean onlyAsks = isChrony && args.has("-Q");
+    if (!onlyAsks && !(args.has("-q") && (isChrony || args.has("-g")))) {
+      throw args.error(
+          "only "
+              + (isChrony ? "-q and -Q are" : "-gq is")
+              + " supported; start the daemon with systemctl");
+    }
+    TimeDaemon daemon = hosts.machine(host).timeDaemon();
+    if (daemon == null) {
+      throw args.error("not supported on a node with NTP disabled");
+    }
+    if (daemon.isRunning() && !onlyAsks) {
+      throw args.error("another time daemon is running; stop it first");
+    }
+    String server = server(daemon, args);
+    Optional<NodeSources.Answer> answer =
+        daemon.isCutOff()
+            ? Optional.empty()
+            : daemon.sources().query(hosts.premises().nowNanos(), server);
+    String date = Dates.format(hosts.premises().dateNanos(host), "%FT%TZ ");
+    if (answer.isEmpty()) {
+      return Turn.fail(
+          1, isChrony ? date + "No suitable source for synchronisation" : "ntpd: no servers found");
+    }
+    double offset = (double) answer.get().offsetNanos() / 1e9;
+    if (!isChrony && Math.abs(offset) <= STEP_THRESHOLD_SECONDS) {
+      throw args.error("slewing an offset below 0.128 s is not supported; start the daemon");
+    }
+    Turn report =
+        isChrony
+            ? Turn.fail(
+                0,
+                String.format(
+                    Locale.ROOT,
+                    "%sSystem clock wrong by %.6f seconds (%s)",
+                    date,
+                    offset,
+                    onlyAsks ? "ignored" : "step"))
+            : Turn.print(String.format(Locale.ROOT, "ntpd: time set %+.6fs", offset));
+    return onlyAsks
+        ? report
+        : Acts.of(
+            "chaos time ntp --state sync --source " + server + " --nodes " + host,
+            outcome -> outcome.isDone() ? report : Turn.fail(1, outcome.said()));
+  }
+
+  /** The server that the operands name, or else the only configured one. */
+  private String server(TimeDaemon daemon, Arguments args) throws OptionException {
+    List<String> servers =
+        args.operands().isEmpty()
+            ? daemon.sources().configured().stream().map(NtpServer::name).toList()
+            : args.operands().stream()
+                .map(each -> each.replaceAll("^(server|pool) +| +iburst$", ""))
+                .toList();
+    if (servers.size() != 1 || !TimeSourceFaults.isHost(servers.get(0))) {
+      throw args.error(
+          "only one server is supported, as in "
+              + (isChrony ? "chronyd -q 'server NAME iburst'" : "ntpd -gq NAME"));
+    }
+    return servers.get(0);
+  }
+}
