@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +28,11 @@ record Get(Request request) {
           .values("-o --output", "--sort-by", "-L --label-columns", "--for", "--types", "--raw")
           .flags("--no-headers", "--show-labels", "--ignore-not-found", "-w --watch")
           .unsupported("--template --watch-only --show-kind -f");
+
+  /** Fields of real objects that the simulated ones may lack. */
+  private static final Pattern USUAL_FIELD =
+      Pattern.compile(
+          "\\.(resources|volumes|volumeMounts|ownerReferences|qosClass|uid|annotations|tolerations|affinity|ports|\\w+Probe|command|args|\\w+Revision|updateStrategy|strategy|finishedAt|last\\w+Time|message|resourceVersion|\\w*[gG]eneration)\\b");
 
   Turn get(List<String> words) {
     if (request.args().has("--raw")) {
@@ -63,7 +70,7 @@ record Get(Request request) {
         found.isSingle() && resources.isEmpty()
             ? ""
             : format(resources, found.isSingle(), !args.has("--no-headers"));
-    ShellAnswer printed = new ShellAnswer(out, "", 0);
+    ShellAnswer printed = new ShellAnswer(out, fieldHint(resources), 0);
     if (!args.has("--ignore-not-found") && !found.missing().isEmpty()) {
       return Turn.done(printed.then(ShellAnswer.failure(1, String.join("\n", found.missing()))));
     }
@@ -80,8 +87,28 @@ record Get(Request request) {
             ? printed.withHints(
                 "No resources found"
                     + (args.has("-A") ? "" : " in " + request.namespace() + " namespace.")
-                    + "\n")
+                    + "\n"
+                    + (request.namespace().equals("kube-system")
+                        ? "hint: the simulated pods are in the namespace "
+                            + KubernetesApi.NAMESPACE
+                            + "\n"
+                        : ""))
             : printed);
+  }
+
+  /** A missing field prints nothing, which must not look like a finding. */
+  private String fieldHint(List<Resource> resources) {
+    Matcher field = USUAL_FIELD.matcher(request.args().value("-o", ""));
+    while (field.find()) {
+      String key = '"' + field.group(1) + "\":";
+      if (!resources.isEmpty()
+          && resources.stream().noneMatch(each -> Documents.json(each.body()).contains(key))) {
+        return "hint: the field "
+            + field.group(1)
+            + " is not simulated; -o yaml shows all fields\n";
+      }
+    }
+    return "";
   }
 
   private Turn watch(Supplier<Request.Found> query, List<Resource> before, long deadlineNanos) {

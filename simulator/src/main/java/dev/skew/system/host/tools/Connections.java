@@ -181,9 +181,11 @@ record Connections(Node node, Arguments args) {
     }
     List<Socket> shown = sockets.limit(MAX_ROWS).toList();
     String note =
-        shown.size() < MAX_ROWS
-            ? ""
-            : node.call().tool() + ": showing " + MAX_ROWS + " sockets; ss -s counts them all";
+        shown.size() == MAX_ROWS
+            ? node.call().tool() + ": showing " + MAX_ROWS + " sockets; ss -s counts them all"
+            : shown.stream().allMatch(each -> each.state() == State.LISTENING)
+                ? ""
+                : "note: Skew simulates ports only for listening sockets";
     return Turn.done(
         new ShellAnswer(header + Text.lines(shown.stream().map(format)), "", 0)
             .then(ShellAnswer.failure(0, note)));

@@ -24,21 +24,24 @@ record Lsof(Node node, Arguments args) {
   private static final Options OPTIONS =
       Options.gnu("lsof")
           .flags("-n", "-P", "-t", "-a", "-w")
-          .values("-p", "-c")
+          .values("-p", "-c", "-s")
           .optionalValues("-i")
-          .unsupported("-u -d -s -F -r");
+          .unsupported("-u -d -F -r");
 
   static final ToolSpec SPEC =
       Node.tool(
           "lsof",
           "list a node's open files",
-          "[-t] [FILE...]\n[-p PID] [-c NAME]\n-i [:PORT]\n+L1",
+          "[-t] [FILE...]\n[-p PID] [-c NAME]\n-i [:PORT] [-sTCP:LISTEN]\n+L1",
           OPTIONS,
           (node, args) -> new Lsof(node, args).run());
 
   private record Open(Task task, int descriptor, String type, String size, String name) {}
 
   private Turn run() throws OptionException {
+    if (!args.value("-s", "TCP:LISTEN").equalsIgnoreCase("TCP:LISTEN")) {
+      throw args.error("only -sTCP:LISTEN is supported");
+    }
     List<Predicate<Open>> selections = selections();
     List<Open> rows = new ArrayList<>();
     StringBuilder notes = new StringBuilder();
@@ -47,6 +50,11 @@ record Lsof(Node node, Arguments args) {
       List<Open> selected =
           IntStream.range(0, Math.min(count, MAX_ROWS))
               .mapToObj(files(node, task))
+              .filter(
+                  open ->
+                      !args.has("-s")
+                          || !open.type().equals("IPv4")
+                          || open.name().endsWith("(LISTEN)"))
               .filter(
                   open ->
                       selections.isEmpty()

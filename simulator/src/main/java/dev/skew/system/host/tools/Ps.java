@@ -40,12 +40,14 @@ final class Ps {
     // "ps -aux" means "ps aux": the x is not a user.
     boolean isDashedBsd = args.value("-u", "").matches("x[wf]*");
     String bsd = isDashedBsd ? "aux" : args.operand(0);
-    if (args.operands().size() > 1 || !bsd.matches("[auxwf]*")) {
-      throw args.error("of the BSD options, only aux is supported");
+    boolean hasBsdFormat = bsd.endsWith("o");
+    if (args.operands().size() > (hasBsdFormat ? 2 : 1) || !bsd.matches("[auxwf]*o?")) {
+      throw args.error("of the BSD options, only aux and o are supported");
     }
+    List<String> keys = hasBsdFormat ? args.operandsFrom(1) : args.values("-o");
     String format =
-        args.has("-o")
-            ? String.join(",", args.values("-o"))
+        !keys.isEmpty()
+            ? String.join(",", keys)
             : bsd.contains("u")
                 ? "user,pid,%cpu,%mem,vsz,rss,tty,stat,start,bsdtime,args"
                 : args.has("-f") ? "uid,pid,ppid,c,stime,tty,time,cmd" : "pid,tty,time,ucmd";

@@ -60,6 +60,9 @@ final class Stats {
   private Stats() {}
 
   private static Sampler sampler(Node node, Arguments args) throws OptionException {
+    if (args.operand(0).matches("(/dev/)?(?!sda\\d?$)[a-z][\\w-]*")) {
+      throw args.error("no device " + args.operand(0) + " is simulated; the disk is sda");
+    }
     return new Sampler(
         node,
         args,

@@ -128,9 +128,16 @@ record Systemctl(Node node, Arguments args) {
     return Steps.each(
         names,
         name ->
-            Unit.named(node, name)
-                .map(action)
-                .orElseGet(() -> missing(verb, name.replaceFirst("\\.service$", "") + ".service")));
+            name.matches(".*[*?].*")
+                ? Steps.each(matching(name), action)
+                : Unit.named(node, name)
+                    .map(action)
+                    .orElseGet(
+                        () -> missing(verb, name.replaceFirst("\\.service$", "") + ".service")));
+  }
+
+  private List<Unit> matching(String glob) {
+    return Unit.list(node).stream().filter(unit -> Text.matchesGlob(glob, unit.service())).toList();
   }
 
   private Turn missing(String verb, String service) {
