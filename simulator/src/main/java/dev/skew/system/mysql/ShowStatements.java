@@ -47,6 +47,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
         StatementForm.of(
             "show (global )?(variables|status) where variable_name (?:in\\s*\\((.*)\\)|=\\s*(\\S+))",
             this::listNamed),
+        StatementForm.of("show (?:global )?(variables|status) (where .*)", this::listWhere),
         StatementForm.of("show (?:replicas|slave (hosts))", this::replicas),
         StatementForm.of(
             "show (?:databases|schemas)",
@@ -140,6 +141,16 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
             .toList(),
         null,
         server);
+  }
+
+  private Turn listWhere(Matcher typed, ServerReport server) {
+    String query =
+        "SELECT Variable_name, Value FROM (SELECT variable_name, variable_value AS value FROM performance_schema.global_"
+            + typed.group(1)
+            + ") "
+            + typed.group(2)
+            + " ORDER BY 1";
+    return ask(SystemTable.inline(new OwnSession(client, query), server, values(server)), query);
   }
 
   /** A source knows only the replicas that have a dump thread. */

@@ -14,6 +14,7 @@ record SqlDialect(SelectList server) {
       Pattern.compile(
           "(?i)(?<own>@@[\\w.]+|(?:version|connection_id|now|user|current_user|database|unix_timestamp|utc_timestamp)\\(\\))"
               + "|timestampdiff\\s*\\(\\s*(?<unit>\\w+)"
+              + "|(?<elapsed>time_to_sec\\s*\\(\\s*timediff\\s*\\(\\s*(?<end>now\\(\\)|[\\w.]+)\\s*,\\s*(?<start>[\\w.]+)\\s*\\)\\s*\\))"
               + "|substring_index\\s*\\((?=[^(),]+,\\s*['\"][^'\"]+['\"]\\s*,\\s*1\\s*\\))"
               + "|(?<number>variable_value)(?=\\s*(?:[-+*/]|[<>]=?\\s*\\d))"
               + "|limit\\s+(?<offset>\\d+)\\s*,\\s*(?<count>\\d+)|\\w+");
@@ -59,6 +60,13 @@ record SqlDialect(SelectList server) {
     }
     if (token.group("unit") != null) {
       return "date_sub('" + token.group("unit") + "'";
+    }
+    if (token.group("elapsed") != null) {
+      return "date_sub('second', "
+          + token.group("start")
+          + ", "
+          + translate(token.group("end"))
+          + ")";
     }
     if (token.group("number") != null) {
       return "TRY_CAST(variable_value AS DOUBLE)";

@@ -136,6 +136,15 @@ public final class OperatingSystem {
     return diskMeter().counters(nowNanos()).plus(diskOffset);
   }
 
+  /**
+   * The same for intervals of about a second. Other processes are counted once a second, so beside
+   * them, the server's busy time must be too.
+   */
+  public DiskCounters alignedDisk() {
+    long aheadNanos = neighbors.isEmpty() ? 0 : diskMeter().busyNanos(nowNanos()) - countedIoNanos;
+    return disk().minus(new DiskCounters(0, 0, 0, 0, 0, 0, aheadNanos, 0));
+  }
+
   /** How long the server has been waiting for a stalled disk; 0 if it is not. */
   public long serverBlockedNanos() {
     return setup.software().disk().blockedNanos();

@@ -8,21 +8,36 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code getent hosts}, {@code host}, {@code nslookup} and {@code dig +short}, for node names. */
+/** {@code getent hosts}, {@code host}, {@code nslookup} and {@code dig +short}, for nodes. */
 final class Resolver {
 
   /** Formats the answer for a node. */
   @FunctionalInterface
   private interface Answer {
-    String of(String name, String address);
+    String of(String name, String address, boolean isReverse);
   }
 
   static final List<ToolSpec> ALL =
       List.of(
-          tool("getent", "hosts", (name, address) -> Text.format("%-15s %s", address, name)),
-          tool("dig", "+short", (name, address) -> address),
-          tool("host", "", (name, address) -> name + " has address " + address),
-          tool("nslookup", "", (name, address) -> "Name:\t" + name + "\nAddress: " + address));
+          tool(
+              "getent",
+              "hosts",
+              (name, address, isReverse) -> Text.format("%-15s %s", address, name)),
+          tool("dig", "+short", (name, address, isReverse) -> isReverse ? "" : address),
+          tool(
+              "host",
+              "",
+              (name, address, isReverse) ->
+                  isReverse
+                      ? pointer(address) + " domain name pointer " + name + "."
+                      : name + " has address " + address),
+          tool(
+              "nslookup",
+              "",
+              (name, address, isReverse) ->
+                  isReverse
+                      ? pointer(address) + "\tname = " + name + "."
+                      : "Name:\t" + name + "\nAddress: " + address));
 
   private Resolver() {}
 
@@ -31,7 +46,7 @@ final class Resolver {
     String usage = (tool + " " + keyword).strip() + " NODE";
     return new ToolSpec(
         tool,
-        "look up the address of a node",
+        "look up the name or address of a node",
         usage + "\n",
         ToolSpec.EVERYWHERE,
         session ->
@@ -48,13 +63,21 @@ final class Resolver {
                               session
                                   .hosts()
                                   .resolve(names.get(0))
-                                  .filter(each -> each.name().equals(names.get(0)))
                                   .orElseThrow(
                                       () ->
                                           args.error(
                                               names.get(0)
                                                   + " is not a node; other names are not supported in Skew"));
-                          return Turn.print(answer.of(node.name(), Hosts.address(node)));
+                          boolean isReverse = !node.name().equals(names.get(0));
+                          return Turn.print(
+                              answer.of(
+                                  node.name(),
+                                  isReverse ? names.get(0) : Hosts.address(node),
+                                  isReverse));
                         }));
+  }
+
+  private static String pointer(String address) {
+    return address.replaceFirst("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)", "$4.$3.$2.$1.in-addr.arpa");
   }
 }

@@ -27,7 +27,7 @@ record Sample(
         cpu.systemSeconds(),
         cpu.iowaitSeconds(),
         cpu.idleSeconds(),
-        node.os().disk(),
+        node.os().alignedDisk(),
         node.os().network().counters(),
         node.os().network().receiveErrors(),
         node.os().network().sendErrors());
