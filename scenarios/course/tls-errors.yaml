@@ -8,6 +8,8 @@ topology:
     - { role: etcd, count: 3, version: 3.5.17 }
     - { role: client }
 
+consensus: { certificateExpiry: 365d }
+
 workloads:
   - name: config
     target: consensus
