@@ -101,11 +101,15 @@ final class HarmWatch {
         action.command().fault() instanceof DeployFault && relevance.hasBadRelease();
     for (NodeId node : action.nodes()) {
       NodeHandle server = cluster.handle(node);
-      if (server != null
-          && server.isUp()
-          && !isRollout
-          && !relevance.mayRestart(node, problems, changed.contains(node))) {
+      if (server == null || !server.isUp()) {
+        continue;
+      }
+      if (!isRollout && !relevance.mayRestart(node, problems, changed.contains(node))) {
         exposed.put(node, new Exposure(server, server.life(), second));
+      } else {
+        // A restart from now on belongs to this action, not to one of an earlier second.
+        exposed.computeIfPresent(
+            node, (key, earlier) -> earlier.second() < second ? null : earlier);
       }
     }
     changed.addAll(action.nodes());

@@ -171,9 +171,13 @@ final class Inspector {
             && (!what.equals(FaultClass.OVERLOAD)
                 || FaultTypes.of(fault).verb().nodes() == Verb.Nodes.NONE);
     return isTolerable
-        || what.equals(FaultClass.CRASH)
+        || (what.equals(FaultClass.CRASH) && !isMachineFailure(fault))
         || what.equals(FaultClass.PAUSE)
         || checksByRole.values().stream().anyMatch(check -> check.covers(fault));
+  }
+
+  private static boolean isMachineFailure(Fault fault) {
+    return fault instanceof NodeFault.Crash crash && crash.kind() != NodeFault.CrashKind.KILL;
   }
 
   private boolean harms(Fault fault, FaultClass what, NodeId node) {
@@ -182,6 +186,11 @@ final class Inspector {
     }
     if (what.equals(FaultClass.CLOCK)) {
       return clocks.threatens(fault, node);
+    }
+    if (isMachineFailure(fault)) {
+      // "chaos raft rejoin" starts a failed machine, but repairs nothing.
+      NodeHandle server = cluster.handle(node);
+      return server != null && server.isPowered();
     }
     if (fault instanceof NetworkFault network && network.cause() == Cause.FIREWALL) {
       return cluster.handle(node) == null || dropsPackets(node);

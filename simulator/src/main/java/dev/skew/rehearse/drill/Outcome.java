@@ -50,7 +50,9 @@ public record Outcome(
             exercise == Exercise.RECOVERY ? "recovery" : "detection (every fault heals alone)"),
         new Figure(
             "Time to mitigate",
-            mitigateSeconds == 0 ? "users were not affected" : time(mitigateSeconds, "mitigated")),
+            mitigateSeconds == 0
+                ? "requests were served throughout"
+                : time(mitigateSeconds, "mitigated")),
         new Figure("Time to resolve", time(resolveSeconds, "resolved")));
   }
 

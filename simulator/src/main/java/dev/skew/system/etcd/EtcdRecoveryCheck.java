@@ -21,6 +21,9 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
   /** A member must have applied what the leader had committed this long ago. */
   private static final int LAG_SECONDS = 5;
 
+  /** The share of the quota at which the alert EtcdDatabaseNearQuota fires. */
+  private static final double NEAR_QUOTA = 0.8;
+
   private final ConsensusGroup group;
   private final Cluster cluster;
   private final int size;
@@ -32,6 +35,7 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
   private long revision;
   private long revisionsPerSecond;
   private boolean hadQuorum = true;
+  private boolean hadAlarm;
   private long unrecoverable;
 
   /** Registers the check. */
@@ -80,9 +84,18 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
               "etcd has %d of its %d voting members".formatted(membership.voters().size(), size)));
     }
     if (!server(leader.get()).store().alarms().isEmpty()) {
+      hadAlarm = true;
       problems.add(Problem.state("etcd rejects writes: the NOSPACE alarm is active"));
+    } else if (hadAlarm) {
+      membership.voters().stream()
+          .filter(node -> group.isUp(node) && isNearQuota(server(node)))
+          .forEach(node -> problems.add(Problem.state(node.name() + " is still near its quota")));
     }
     return problems;
+  }
+
+  private static boolean isNearQuota(EtcdServer server) {
+    return server.backend().sizeBytes() > NEAR_QUOTA * (double) server.options().quotaBytes();
   }
 
   /** Of several clusters the largest counts, whatever their terms. */

@@ -118,6 +118,37 @@ class OutcomeTest {
   }
 
   @Test
+  void rejoiningADeadMachineDoesNotRepairIt() throws Exception {
+    assertThat(outcome(after(2, DEAD, "60s chaos raft rejoin --nodes etcd-0")).remaining())
+        .anyMatch(each -> each.contains("still in force on etcd-0"));
+  }
+
+  @Test
+  void disarmingTheAlarmResolvesOnlyADatabaseThatHasRoom() throws Exception {
+    String scenario =
+        at30s(
+            ETCD + "consensus: { backend: { quota: 16MiB } }\n",
+            "chaos etcd runaway-writer --rate 4MiB --duration 20s");
+
+    assertThat(outcome(after(2, scenario, "60s etcdctl alarm disarm")).remaining())
+        .contains("etcd-0 is still near its quota");
+
+    Score raised =
+        play(
+                scenario,
+                """
+                50s claim nospace
+                55s chaos etcd configure --quota 1GiB
+                60s ssh etcd-0 sudo systemctl restart etcd
+                75s ssh etcd-1 sudo systemctl restart etcd
+                90s ssh etcd-2 sudo systemctl restart etcd
+                105s etcdctl alarm disarm
+                """)
+            .score();
+    assertThat(raised.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+  }
+
+  @Test
   void aBrokenReplicaKeepsTheDrillRunningPastTheBronzeBound() throws Exception {
     PlayedDrill drill = play(PURGED, "50s claim replica-lag mysql-2");
 
