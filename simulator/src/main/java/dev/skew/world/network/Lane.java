@@ -1,5 +1,6 @@
 package dev.skew.world.network;
 
+import dev.skew.kernel.RandomSource;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.StreamSettings.Dialer;
 import dev.skew.world.topology.NodeId;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Lane implements Dial.Outcome {
 
   private static final int HELLO_BYTES = 300;
+  private static final long IDLE_NANOS = 10_000_000_000L;
 
   final Post post;
   final Link link;
@@ -65,9 +67,23 @@ final class Lane implements Dial.Outcome {
         : link.seed().fork("keep-alive", channel.label()).random().nextLong(periodNanos);
   }
 
-  /** As the sender's kernel estimates it; 0 while it has no connection. */
+  /**
+   * As the sender's kernel estimates it; 0 while it has no connection. Keep-alives are not
+   * simulated as packets, so the estimate of an idle connection is replaced by a probe of the path.
+   */
   long roundTripNanos() {
-    return sending == null ? 0 : sending.messages().smoothedNanos();
+    if (sending == null) {
+      return 0;
+    }
+    TcpFlow flow = sending.messages();
+    long now = post.queue.nowNanos();
+    if (now - flow.lastSentNanos() < IDLE_NANOS) {
+      return flow.smoothedNanos();
+    }
+    RandomSource chance = link.seed().fork("round-trip", Long.toString(now)).random();
+    long there = link.probe(chance);
+    long back = reverse.probe(chance);
+    return there < 0 || back < 0 ? flow.smoothedNanos() : there + back;
   }
 
   // ---- messages

@@ -95,6 +95,10 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   }
 
   /** When the receiver last read something. */
+  long lastSentNanos() {
+    return lastSentNanos;
+  }
+
   long lastActivityNanos() {
     return lastActivityNanos;
   }

@@ -4,8 +4,8 @@ package dev.skew.world.network;
  * What the kernel of one machine knows of its traffic with another, since the machine began ({@code
  * netstat}, {@code ss -ti}).
  *
- * @param roundTripNanos the smoothed estimate of the connection that it sends on, as fresh as the
- *     last message there; 0 without a connection
+ * @param roundTripNanos the smoothed estimate of the connection that it sends on, or the time of
+ *     the path if that is idle; 0 without a connection
  */
 public record Traffic(long sentBytes, long receivedBytes, long roundTripNanos) {
 
