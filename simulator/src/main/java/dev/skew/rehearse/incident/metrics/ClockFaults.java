@@ -79,10 +79,15 @@ final class ClockFaults {
     double threshold = threshold(server);
     Curve changes = offset.changes(Episode.OPEN / 2);
     List<Fault> steps = new ArrayList<>();
+    double drift = 0;
+    double moved = 0;
     for (int i = 1; i < offset.size(); i++) {
       double change = offset.value(i) - offset.value(i - 1);
       if (Math.abs(change) > threshold && !isDrift(changes, i - 1)) {
         addStep(steps, server, Episode.instant(offset.time(i - 1), offset.time(i)), change);
+      } else {
+        drift += change;
+        moved = Math.max(moved, Math.abs(drift));
       }
     }
     // One late answer looks like a short step forward.
@@ -93,8 +98,7 @@ final class ClockFaults {
                 && each.size() < SCRAPE_TIMEOUT_SECONDS
                 && each.when().first() == each.when().last()
                 && !each.when().isOpen());
-    double moved = offset.max() - offset.quantile(0);
-    if (steps.isEmpty() && moved > 2 * threshold) {
+    if (moved > 2 * threshold) {
       evidence.note(
           "The clock of %s moved by %s without a step; drift is not fitted."
               .formatted(server.name(), Units.duration(moved)));

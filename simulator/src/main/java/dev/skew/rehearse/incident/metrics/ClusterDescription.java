@@ -206,7 +206,7 @@ public final class ClusterDescription {
 
   private String disks() {
     Map<String, Double> latencies = new LinkedHashMap<>();
-    inventory.servers().forEach(each -> latencies.put(each.name(), each.diskLatency().baseline()));
+    inventory.servers().forEach(each -> latencies.put(each.name(), each.usualDiskLatency()));
     return withOverrides(
         latencies,
         "  default: { disk: { fsync: %s } }\n",

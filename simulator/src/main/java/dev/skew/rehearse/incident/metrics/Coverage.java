@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.metrics;
 
 import static dev.skew.rehearse.incident.metrics.MetricNames.ACTIVE_PEERS;
 import static dev.skew.rehearse.incident.metrics.MetricNames.DOWN_ENDPOINTS;
+import static dev.skew.rehearse.incident.metrics.MetricNames.FREE_SPACE;
 import static dev.skew.rehearse.incident.metrics.MetricNames.ROUND_TRIP;
 import static dev.skew.rehearse.incident.metrics.MetricNames.SUM;
 import static dev.skew.rehearse.incident.metrics.MetricNames.TIME;
@@ -13,6 +14,8 @@ import java.util.function.Predicate;
 
 /** Says which faults the data cannot show, so that an empty result is not taken as proof. */
 final class Coverage {
+
+  private static final double FULL_BYTES = 1 << 20;
 
   private Coverage() {}
 
@@ -42,6 +45,9 @@ final class Coverage {
         each -> hasUnexplainedLoss(each, outages),
         "Over 2%% of TCP segments were retransmitted at times on %s; packet loss is not fitted.");
     spots.check(
+        Coverage::ranOutOfSpace,
+        "A filesystem filled up on %s, which can be the cause of a crash; full disks are not fitted.");
+    spots.check(
         each -> each.role() == Role.HOST,
         "The data has only hosts, so idle store nodes stand in for them: %s.");
     noteMissingMembers(inventory, evidence);
@@ -65,6 +71,12 @@ final class Coverage {
         evidence.note(template.formatted(String.join(", ", names)));
       }
     }
+  }
+
+  /** Read-only filesystems never have free space. */
+  private static boolean ranOutOfSpace(Server server) {
+    return server.host().series(FREE_SPACE).values().stream()
+        .anyMatch(free -> free.quantile(0) < FULL_BYTES && free.max() > 100 * FULL_BYTES);
   }
 
   private static boolean hasUnexplainedLoss(Server server, List<Fault> outages) {

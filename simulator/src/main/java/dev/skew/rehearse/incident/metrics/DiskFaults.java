@@ -30,6 +30,7 @@ final class DiskFaults {
   void detect() {
     detectStalls();
     detectSlowness();
+    compareWithPeers();
   }
 
   /** No write completed although one was in progress. */
@@ -62,19 +63,39 @@ final class DiskFaults {
             .median();
     return isSaturated && throughput > 0
         ? Math.max(
-            MIN_ADDED_SECONDS + server.diskLatency().baseline(),
+            MIN_ADDED_SECONDS + server.usualDiskLatency(),
             Math.min(latency.median(), 1 / throughput))
         : latency.median();
   }
 
-  private void detectSlowness() {
+  /** A fault that covers all the data looks like the server's usual latency. */
+  private void compareWithPeers() {
+    double usual = server.usualDiskLatency();
+    inventory.peers(server).stream()
+        .mapToDouble(Server::usualDiskLatency)
+        .filter(Double::isFinite)
+        .max()
+        .ifPresent(
+            peers -> {
+              if (usual > limit(peers)) {
+                evidence.note(
+                    "Writes on %s took %s throughout, and at most %s on its peers. The scenario treats that as normal; if it is a fault, include earlier data."
+                        .formatted(server.name(), Units.duration(usual), Units.duration(peers)));
+              }
+            });
+  }
 
+  private static double limit(double usual) {
+    return Math.max(MIN_FACTOR * usual, usual + MIN_ADDED_SECONDS);
+  }
+
+  private void detectSlowness() {
     LongPredicate isStalled = Evidence.during(evidence.on(List.of(server), Kind.DISK_STALL), 0);
     List<Fault> absences =
         evidence.on(inventory.of(server.role()), Kind.CRASH, Kind.PAUSE, Kind.PARTITION);
     Curve latency = server.diskLatency().without(isStalled);
-    double usual = latency.baseline();
-    double limit = Math.max(MIN_FACTOR * usual, usual + MIN_ADDED_SECONDS);
+    double usual = server.usualDiskLatency();
+    double limit = limit(usual);
     for (Episode each : latency.episodes(seconds -> seconds > limit)) {
       // A server that catches up queues many writes, which then take longer.
       boolean isCatchingUp =

@@ -47,10 +47,14 @@ record Episode(long before, long first, long last, long after, int samples) {
 
   /** Whether both can have the same start and the same end. */
   boolean coincides(Episode other, long marginMillis) {
-    return before <= other.first + marginMillis
-        && other.before <= first + marginMillis
+    return startsWith(other, marginMillis)
         && last <= other.after + marginMillis
         && other.last <= after + marginMillis;
+  }
+
+  /** Whether both can have the same start. */
+  boolean startsWith(Episode other, long marginMillis) {
+    return before <= other.first + marginMillis && other.before <= first + marginMillis;
   }
 
   /** Combines two observations of one cause, which narrows its limits. */

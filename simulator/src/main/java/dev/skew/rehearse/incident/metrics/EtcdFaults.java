@@ -35,7 +35,8 @@ final class EtcdFaults {
       members.forEach(this::detectLostLeader);
       return;
     }
-    for (Links.Cut cut : cuts(this::disconnections)) {
+    List<Links.Cut> cuts = cuts(this::disconnections);
+    for (Links.Cut cut : cuts) {
       String text = "The connections to %s were down while both ends were running.";
       evidence.add(
           Fault.of(
@@ -43,8 +44,20 @@ final class EtcdFaults {
                   cut.nodes(),
                   cut.when(),
                   text.formatted(String.join(", ", cut.peers())))
+              .or(isAmidLoss(cut, cuts) ? new Kind[] {Kind.PACKET_LOSS} : new Kind[0])
               .withFlags(cut.flags()));
     }
+  }
+
+  /** Heavy loss also breaks connections, but repeatedly, or well after retransmissions start. */
+  private boolean isAmidLoss(Links.Cut cut, List<Links.Cut> all) {
+    return members.stream()
+        .flatMap(each -> each.packetLoss().stream())
+        .filter(loss -> loss.overlaps(cut.when(), 0))
+        .anyMatch(
+            loss ->
+                loss.first() + inventory.interval() / 2 < cut.when().before()
+                    || all.stream().filter(each -> loss.overlaps(each.when(), 0)).count() > 2);
   }
 
   void detectDelays() {

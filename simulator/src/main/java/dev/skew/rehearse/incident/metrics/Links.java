@@ -29,9 +29,9 @@ final class Links {
     rest.sort(Comparator.comparingLong(each -> each.when().first()));
     List<Cut> cuts = new ArrayList<>();
     while (!rest.isEmpty()) {
-      Episode first = rest.get(0).when();
+      Symptom first = rest.get(0);
       List<Symptom> together =
-          rest.stream().filter(each -> each.when().coincides(first, marginMillis)).toList();
+          rest.stream().filter(each -> hasSameCause(each, first, marginMillis)).toList();
       Map<Set<String>, List<String>> byPeers = new LinkedHashMap<>();
       for (Server each : servers) {
         byPeers.computeIfAbsent(peers(each, together), key -> new ArrayList<>()).add(each.name());
@@ -55,6 +55,15 @@ final class Links {
       rest.removeAll(covered);
     }
     return cuts;
+  }
+
+  /** The two ends of a link, or the links of one server, can recover at different times. */
+  private static boolean hasSameCause(Symptom one, Symptom other, long marginMillis) {
+    boolean sharesServer =
+        !Collections.disjoint(List.of(one.from(), one.to()), List.of(other.from(), other.to()));
+    return sharesServer
+        ? one.when().startsWith(other.when(), marginMillis)
+        : one.when().coincides(other.when(), marginMillis);
   }
 
   private static Set<String> peers(Server server, List<Symptom> symptoms) {

@@ -55,6 +55,7 @@ public final class MetricNames {
   static final String WRITE_TIME = "node_disk_write_time_seconds_total";
   static final String WRITES = "node_disk_writes_completed_total";
   static final String IO_NOW = "node_disk_io_now";
+  static final String FREE_SPACE = "node_filesystem_avail_bytes";
   static final String MEMORY = "node_memory_MemAvailable_bytes";
   static final String SEGMENTS = "node_netstat_Tcp_OutSegs";
   static final String RETRANSMITS = "node_netstat_Tcp_RetransSegs";
@@ -78,7 +79,7 @@ public final class MetricNames {
               List.of(DOWN_ENDPOINTS, PEER_TIMEOUTS, HINTS, COMPACTIONS),
               List.of(REQUEST_LATENCY + SUM, REQUEST_LATENCY + COUNT),
               List.of(TIME, BOOT_TIME, UNAME, WRITE_TIME, WRITES, IO_NOW, MEMORY),
-              List.of(SEGMENTS, RETRANSMITS))
+              List.of(FREE_SPACE, SEGMENTS, RETRANSMITS))
           .flatMap(List::stream)
           .toList();
 

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param host its node_exporter, or {@link Target#NONE}
  */
 record Server(String name, Role role, Target target, Target host) {
+  private static final double RECOVERY_FACTOR = 5;
   private static final double NOTABLE_RETRANSMISSIONS = 0.02;
 
   long interval() {
@@ -92,6 +93,16 @@ record Server(String name, Role role, Target target, Target host) {
     return retransmissions().episodes(share -> share > NOTABLE_RETRANSMISSIONS).stream()
         .filter(each -> each.samples() > 1)
         .toList();
+  }
+
+  /** The write latency without a fault. A disk can be slow from the start, and recover later. */
+  double usualDiskLatency() {
+    Curve latency = diskLatency();
+    if (latency.isEmpty()) {
+      return Double.NaN;
+    }
+    Curve end = latency.between(latency.time(Math.max(0, latency.size() - 3)), Episode.OPEN);
+    return latency.baseline() > RECOVERY_FACTOR * end.median() ? end.median() : latency.baseline();
   }
 
   boolean losesPackets(Episode when) {

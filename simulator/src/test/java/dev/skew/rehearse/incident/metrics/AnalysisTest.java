@@ -162,6 +162,47 @@ class AnalysisTest {
             "chaos replication promote --node mysql-1 --force");
   }
 
+  @Test
+  void aDelayThatBreaksConnectionsIsOneFindingThatEnds() {
+    Analysis analysis = etcd("at: 100s, for: 100s", "network delay --latency 1500ms");
+
+    assertThat(analysis.findings()).extracting(Finding::nodes).containsExactly(List.of("etcd-1"));
+    assertThat(analysis.findings().get(0).duration().orElseThrow().toSeconds())
+        .isBetween(60L, 150L);
+  }
+
+  @Test
+  void connectionsThatHeavyLossBreaksAreNotCertainlyAPartition() {
+    assertThat(etcd("at: 100s, for: 150s", "network loss --probability 50%").findings())
+        .isNotEmpty()
+        .allMatch(each -> each.alternatives().contains(Finding.Kind.PACKET_LOSS));
+  }
+
+  @Test
+  void aDiskThatIsSlowFromTheStartIsFoundByItsRecovery() {
+    assertThat(etcd("at: 1s, for: 270s", "node disk --fault slow --latency 100ms").findings())
+        .extracting(Finding::summary)
+        .containsExactly("slow disk (100ms) on etcd-1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "at: 1s, node disk --fault slow --latency 100ms, Writes on etcd-1 took 100ms throughout",
+    "at: 100s, node disk --fault full, A filesystem filled up on etcd-1",
+    "at: 60s, time drift --rate +500ms/min, The clock of etcd-1 moved by"
+  })
+  void aCauseThatIsNotFittedGetsANote(String time, String fault, String note) {
+    assertThat(etcd(time, fault).notes()).anyMatch(each -> each.startsWith(note));
+  }
+
+  private static Analysis etcd(String time, String fault) {
+    String yaml =
+        SimulatedIncident.cluster("etcd", 3, 5)
+            + "duration: 330s\ntimeline: [{ %s, fault: chaos %s --nodes etcd-1 }]"
+                .formatted(time, fault);
+    return SimulatedIncident.analyze(SimulatedIncident.export(yaml, 1));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
