@@ -77,10 +77,13 @@ final class HarmWatch {
     return lastActionNanos;
   }
 
+  boolean hasActed() {
+    return firstActionNanos != Recovery.NEVER;
+  }
+
   /** Whether a change at this instant is attributed to an action. */
   boolean followsAction(long atNanos) {
-    return firstActionNanos != Recovery.NEVER
-        && atNanos - lastActionNanos <= EFFECT_SECONDS * SimTime.SECOND;
+    return hasActed() && atNanos - lastActionNanos <= EFFECT_SECONDS * SimTime.SECOND;
   }
 
   /**

@@ -78,7 +78,7 @@ final class OutcomeScorer {
         recovery.harm().harm(hasActed ? avoidableLoss() : 0));
   }
 
-  /** Writes that only failed servers had do not count. */
+  /** Writes that only failed or replaced servers had do not count. */
   Optional<Mark> dataLoss() {
     long lost = lostWrites();
     long acknowledged = figure("acknowledged");
@@ -93,7 +93,8 @@ final class OutcomeScorer {
             : "%d of %s lost".formatted(lost, Sentences.count(acknowledged, "acknowledged write"));
     if (avoidable < lost) {
       evidence +=
-          "; %d existed only on failed servers and do not count".formatted(lost - avoidable);
+          "; %d existed only on failed or replaced servers and do not count"
+              .formatted(lost - avoidable);
     }
     return Optional.of(new Mark(Medal.forDataLoss(share), share, evidence));
   }

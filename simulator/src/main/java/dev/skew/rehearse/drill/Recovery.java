@@ -23,6 +23,8 @@ final class Recovery implements Onlooker {
    */
   private static final int WINDOW_SECONDS = second(HiddenFault.HELD_NANOS);
 
+  private static final int LOSS_GAP_SECONDS = 5;
+
   private final Incidents incidents;
   private final Inspector inspector;
   private final AnswerLog answers;
@@ -36,6 +38,13 @@ final class Recovery implements Onlooker {
   private long stranded;
 
   private long strandedByActions;
+
+  /**
+   * Writes that were being lost before the first action, as with two primaries, until that stops.
+   */
+  private long inherited;
+
+  private int inheritedSecond;
 
   Recovery(Cluster cluster, Incidents incidents) {
     this.incidents = incidents;
@@ -68,6 +77,7 @@ final class Recovery implements Onlooker {
       impaired.set(nowSecond, !problems.isEmpty());
       harm.onSecond(nowSecond, problems);
       followStranded(atNanos);
+      followInherited();
     }
   }
 
@@ -82,9 +92,18 @@ final class Recovery implements Onlooker {
     }
   }
 
+  private void followInherited() {
+    boolean isContinuing = inherited > 0 && nowSecond - inheritedSecond <= LOSS_GAP_SECONDS;
+    if (isContinuing || !harm.hasActed()) {
+      long lost = inspector.sum(RecoveryCheck::lostWrites);
+      inheritedSecond = lost > inherited ? nowSecond : inheritedSecond;
+      inherited = lost;
+    }
+  }
+
   /** How many writes the faults may have put beyond any repair. */
   long unrecoverableWrites() {
-    return Math.max(0, stranded - strandedByActions);
+    return Math.max(inherited, stranded - strandedByActions);
   }
 
   Inspector inspector() {

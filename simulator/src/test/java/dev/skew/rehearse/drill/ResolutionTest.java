@@ -134,8 +134,23 @@ class ResolutionTest {
 
     Score score = after(2, scenario, "50s chaos replication promote --node mysql-1 --force");
 
-    assertThat(score.dataLoss().orElseThrow().evidence()).contains("only on failed servers");
+    assertThat(score.dataLoss().orElseThrow().evidence())
+        .contains("only on failed or replaced servers");
     assertThat(score.dataLoss().orElseThrow().medal()).isEqualTo(Medal.GOLD);
+  }
+
+  @Test
+  void writesToASecondPrimaryCountOnlyIfTheRespondersMadeIt() throws Exception {
+    String split = at30s(MYSQL, "chaos network partition --nodes mysql-0 --peers mysql-1,mysql-2");
+    String promote = "chaos replication promote --node mysql-1 --force";
+    String fence = "70s chaos replication read-only --nodes mysql-0";
+
+    Score inherited = after(2, split + "  - { at: 45s, fault: " + promote + " }\n", fence);
+    Score caused = after(2, split, "45s " + promote + "\n" + fence);
+
+    assertThat(inherited.dataLoss().orElseThrow().evidence()).contains("do not count");
+    assertThat(inherited.dataLoss().orElseThrow().medal()).isEqualTo(Medal.GOLD);
+    assertThat(caused.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
   }
 
   @Test
@@ -182,7 +197,8 @@ class ResolutionTest {
 
     assertThat(resolution(forced)).isEqualTo(Medal.GOLD);
     assertThat(forced.dataLoss().orElseThrow().medal()).isEqualTo(Medal.GOLD);
-    assertThat(forced.dataLoss().orElseThrow().evidence()).contains("only on failed servers");
+    assertThat(forced.dataLoss().orElseThrow().evidence())
+        .contains("only on failed or replaced servers");
     assertThat(careless.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
   }
 

@@ -51,7 +51,7 @@ record Escalate(Hosts hosts) {
     }
     if (args.operands().size() > 1) {
       throw args.error(
-          "unexpected argument '" + args.operand(1) + "'; use --node, and quote the evidence");
+          "unexpected argument '" + args.operand(1) + "'; use --node NODE and --evidence 'TEXT'");
     }
     String nodes = nodes(args);
     String evidence =
