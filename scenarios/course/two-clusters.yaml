@@ -54,7 +54,7 @@ drill:
     etcd-4 in us-east. Clients use their own region, and write keys with the prefix west- or east-.
     Each region has its own operators. Wait for the page, then restore one cluster of five members
     that has every acknowledged write.
-  runbook: split-brain
+  runbook: two-clusters
   pages: [MemberWithoutLeader, SplitBrainActive, WriteQuorumFailures, RequestsUnanswered, MessageLossElevated]
   debrief: >
     An operator in us-east answered the partition by forcing the two members there into a new

@@ -27,6 +27,7 @@ public final class RunbookPack {
           "member-down",
           "no-leader",
           "quorum-loss",
+          "two-clusters",
           "etcd-quota",
           "certificates",
           "disk-full",

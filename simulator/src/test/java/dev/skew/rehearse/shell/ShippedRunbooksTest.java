@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -64,8 +65,8 @@ class ShippedRunbooksTest {
             "split-brain-runbook",
             100,
             List.of("freeze", "promote", "replay", "rejoin", "resume"),
-            "KEEP=etcd-0 OTHER=etcd-3 MINORITY='etcd-3 etcd-4' PREFIX=east-",
-            ""),
+            "MAJORITY=etcd-0,etcd-1,etcd-2 MINORITY=etcd-3,etcd-4 OTHER=etcd-3",
+            "clear"),
         new Walk(
             "multiple-leaders", "multiple-leaders", 80, List.of("step-down"), "POD=etcd-0", ""),
         new Walk(
@@ -101,6 +102,25 @@ class ShippedRunbooksTest {
         new Walk("conflicts", "conflict-backlog", 210, List.of("merge"), "KEYSPACE=orders", ""),
         new Walk(
             "byzantine-node", "unsafe/byzantine-undetected", 60, List.of(), "NODE=store-1", ""));
+  }
+
+  /** The API and stored sandboxes refer to steps by number, so new steps go at the end. */
+  @ParameterizedTest
+  @CsvSource({
+    "byzantine-node, 4, Preserve",
+    "cascading-timeouts, 6, Stop shedding",
+    "conflicts, 3, Review",
+    "duplicate-operations, 6, List the retried",
+    "impossible-timestamps, 8, Schedule",
+    "multiple-leaders, 4, Compare the members",
+    "replication-lag, 6, Assess",
+    "split-brain, 9, Resume writes"
+  })
+  void releasedStepsKeepTheirNumbers(String name, int number, String task) {
+    assertThat(RunbookPack.standard())
+        .filteredOn(runbook -> runbook.name().equals(name))
+        .singleElement()
+        .satisfies(runbook -> assertThat(runbook.steps().get(number - 1).task()).startsWith(task));
   }
 
   @ParameterizedTest
