@@ -39,6 +39,8 @@ soakTest("silences say what they take, how long, and can be ended", async ({ ope
   await drawn(page);
   const panel = page.locator("section", { has: page.getByRole("heading", { name: /^Silences/ }) });
   const silence = async (matchers: string, length: string, delay = "") => {
+    // The list can show the previous silence before its form has closed.
+    await page.getByLabel("Matchers").waitFor({ state: "detached" });
     await panel.getByRole("button", { name: "New silence" }).click();
     await page.getByLabel("Matchers").fill(matchers);
     await page.getByLabel("Duration", { exact: true }).fill(length);
