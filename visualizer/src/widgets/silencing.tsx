@@ -29,6 +29,7 @@ export function Silencing(props: {
       width={360}
       trapFocus
       returnFocus
+      hideDetached={false}
     >
       <Popover.Target>
         <Button
