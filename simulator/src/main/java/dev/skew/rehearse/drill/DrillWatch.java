@@ -72,7 +72,7 @@ public final class DrillWatch implements RunListener {
     unattended =
         other
             .recovery()
-            .filter(watched -> watched.harm().firstActionNanos() == Recovery.NEVER)
+            .filter(watched -> !watched.harm().hasActed())
             .map(
                 watched ->
                     new Unattended(
@@ -173,7 +173,7 @@ public final class DrillWatch implements RunListener {
   List<Unattended.Fate> unattended() {
     Recovery watched = recovery().orElseThrow();
     List<Incident> all = incidents.all();
-    if (all.isEmpty() || watched.harm().firstActionNanos() == Recovery.NEVER) {
+    if (all.isEmpty() || !watched.harm().hasActed()) {
       return Unattended.fates(all, watched);
     }
     long actedNanos = watched.harm().firstActionNanos();

@@ -69,13 +69,12 @@ final class OutcomeScorer {
   }
 
   Outcome outcome() {
-    boolean hasActed = recovery.harm().firstActionNanos() != Recovery.NEVER;
     return new Outcome(
         exercise(),
         longest(recovery::mitigatedNanos),
         longest(this::resolvedNanos),
         remaining(),
-        recovery.harm().harm(hasActed ? avoidableLoss() : 0));
+        recovery.harm().harm(recovery.harm().hasActed() ? avoidableLoss() : 0));
   }
 
   /** Writes that only failed or replaced servers had do not count. */

@@ -4,7 +4,6 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +16,8 @@ record Edits(Map<Integer, String> commands, @Nullable FitResult fit) {
 
   static final Edits NONE = new Edits(Map.of(), null);
 
-  /** A null command restores the suggestion. */
-  Edits withCommand(int row, @Nullable String command) {
-    Map<Integer, String> changed = new TreeMap<>(commands);
-    changed.compute(row, (key, before) -> command);
-    return new Edits(changed, fit);
+  Edits withCommands(Map<Integer, String> all) {
+    return new Edits(all, fit);
   }
 
   Edits withFit(FitResult result) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -107,14 +108,14 @@ public final class Incidents implements AutoCloseable {
     return edit(
         id,
         before -> {
-          Edits edits = before;
+          Map<Integer, String> commands = new TreeMap<>(before.commands());
           for (Decision each : decisions) {
             if (each == null || each.row() == null) {
               throw IncidentException.invalid("decisions: each entry requires a row");
             }
-            edits = edits.withCommand(each.row(), checked(each.command()));
+            commands.compute(each.row(), (row, old) -> checked(each.command()));
           }
-          return edits;
+          return before.withCommands(commands);
         });
   }
 

@@ -81,9 +81,7 @@ final class Lane implements Dial.Outcome {
       return flow.smoothedNanos();
     }
     RandomSource chance = link.seed().fork("round-trip", Long.toString(now)).random();
-    long there = link.probe(chance);
-    long back = reverse.probe(chance);
-    return there < 0 || back < 0 ? flow.smoothedNanos() : there + back;
+    return link.echoNanos(reverse, chance).orElse(flow.smoothedNanos());
   }
 
   // ---- messages

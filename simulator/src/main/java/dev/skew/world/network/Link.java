@@ -5,6 +5,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.world.network.LinkSelector.Site;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -203,6 +204,13 @@ final class Link extends LinkCounters {
       trouble().lostPackets++;
     }
     return atNanos;
+  }
+
+  /** How long a packet and its reply would take now; empty if either would not arrive. */
+  OptionalLong echoNanos(Link reverse, RandomSource chance) {
+    long there = probe(chance);
+    long back = reverse.probe(chance);
+    return there < 0 || back < 0 ? OptionalLong.empty() : OptionalLong.of(there + back);
   }
 
   /**

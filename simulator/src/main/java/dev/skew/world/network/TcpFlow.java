@@ -94,11 +94,11 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     }
   }
 
-  /** When the receiver last read something. */
   long lastSentNanos() {
     return lastSentNanos;
   }
 
+  /** When the receiver last read something. */
   long lastActivityNanos() {
     return lastActivityNanos;
   }

@@ -248,9 +248,7 @@ public final class VirtualNetwork {
    * @return nanoseconds there and back; empty when a packet is lost on the way
    */
   public OptionalLong echoNanos(NodeId from, NodeId to, RandomSource chance) {
-    long there = fabric.link(from, to).probe(chance);
-    long back = fabric.link(to, from).probe(chance);
-    return there < 0 || back < 0 ? OptionalLong.empty() : OptionalLong.of(there + back);
+    return fabric.link(from, to).echoNanos(fabric.link(to, from), chance);
   }
 
   /** Live counters of one directed link. */

@@ -42,6 +42,9 @@ final class Tokenizer {
       Pattern.compile(
           ", ((?:the|our|an?) (?:\\w+ ){0,2}(?:primary|leader|master|replica|follower)),");
 
+  /** "Check" alone would make the clause a hypothesis. */
+  private static final Pattern PROBE = Pattern.compile("\\b(health|liveness|readiness) checks?");
+
   private static final Set<String> NUMBERED = Words.of("node member host server replica");
 
   private Tokenizer() {}
@@ -71,10 +74,12 @@ final class Tokenizer {
             .toLowerCase(Locale.ROOT)
             .replace('\u2019', '\'')
             .replace('\u00a0', ' ')
-            .replaceAll("\\b(health|liveness|readiness) checks?", "probe")
             .replace("can't", "cannot")
             .replace("won't", "will not");
-    String plain = SPELLED.matcher(lower).replaceAll(found -> respell(found.group()));
+    String plain =
+        SPELLED
+            .matcher(PROBE.matcher(lower).replaceAll("probe"))
+            .replaceAll(found -> respell(found.group()));
     return APPOSITION.matcher(plain).replaceAll(" $1");
   }
 

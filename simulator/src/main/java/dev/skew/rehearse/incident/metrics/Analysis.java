@@ -71,7 +71,7 @@ public final class Analysis {
     store.detectPartitions();
     mysql.detectPartitions();
     mysql.detectPromotions();
-    inventory.servers().forEach(each -> new DiskFaults(inventory, each, evidence).detect());
+    DiskFaults.detect(inventory, evidence);
     etcd.detectDelays();
     store.detectDelays();
     mysql.detectReplicationFaults();

@@ -19,18 +19,26 @@ final class DiskFaults {
   private final Server server;
   private final Evidence evidence;
   private final long interval;
+  private final double usual;
 
-  DiskFaults(Inventory inventory, Server server, Evidence evidence) {
+  private DiskFaults(Inventory inventory, Server server, Evidence evidence, double usual) {
+    this.usual = usual;
     this.inventory = inventory;
     this.server = server;
     this.evidence = evidence;
     this.interval = server.diskTarget().interval();
   }
 
-  void detect() {
-    detectStalls();
-    detectSlowness();
-    compareWithPeers();
+  static void detect(Inventory inventory, Evidence evidence) {
+    List<DiskFaults> disks =
+        inventory.servers().stream()
+            .map(each -> new DiskFaults(inventory, each, evidence, each.usualDiskLatency()))
+            .toList();
+    for (DiskFaults disk : disks) {
+      disk.detectStalls();
+      disk.detectSlowness();
+      disk.compareWithPeers(disks);
+    }
   }
 
   /** No write completed although one was in progress. */
@@ -62,17 +70,16 @@ final class DiskFaults {
             .between(latency.time(1), latency.time(latency.size() - 1))
             .median();
     return isSaturated && throughput > 0
-        ? Math.max(
-            MIN_ADDED_SECONDS + server.usualDiskLatency(),
-            Math.min(latency.median(), 1 / throughput))
+        ? Math.max(MIN_ADDED_SECONDS + usual, Math.min(latency.median(), 1 / throughput))
         : latency.median();
   }
 
   /** A fault that covers all the data looks like the server's usual latency. */
-  private void compareWithPeers() {
-    double usual = server.usualDiskLatency();
-    inventory.peers(server).stream()
-        .mapToDouble(Server::usualDiskLatency)
+  private void compareWithPeers(List<DiskFaults> disks) {
+    List<Server> others = inventory.peers(server);
+    disks.stream()
+        .filter(disk -> others.contains(disk.server))
+        .mapToDouble(disk -> disk.usual)
         .filter(Double::isFinite)
         .max()
         .ifPresent(
@@ -94,7 +101,6 @@ final class DiskFaults {
     List<Fault> absences =
         evidence.on(inventory.of(server.role()), Kind.CRASH, Kind.PAUSE, Kind.PARTITION);
     Curve latency = server.diskLatency().without(isStalled);
-    double usual = server.usualDiskLatency();
     double limit = limit(usual);
     for (Episode each : latency.episodes(seconds -> seconds > limit)) {
       // A server that catches up queues many writes, which then take longer.
