@@ -44,6 +44,9 @@ public record ConsensusSettings(
   /** The defaults of model 1, which is frozen. */
   static final ConsensusSettings MODEL_1 = defaults(true);
 
+  /** The defaults of model 2, which is frozen. */
+  static final ConsensusSettings MODEL_2 = defaults(false);
+
   /** Raft settings with an explicit pre-vote, and the default server. */
   public ConsensusSettings(
       Release release,

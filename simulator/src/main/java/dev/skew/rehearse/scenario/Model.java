@@ -17,11 +17,12 @@ import java.util.List;
  * the rows of the frozen models. Other code reads settings and never compares versions.
  */
 public enum Model {
-  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/rules/", releasedMachinery()),
-  V2(2, TraceHashing.CODES, RulePack.DIRECTORY, currentMachinery());
+  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/rules/", machineryOfModel1()),
+  V2(2, TraceHashing.CODES, "/models/2/rules/", machineryOfModel2()),
+  V3(3, TraceHashing.CODES, RulePack.DIRECTORY, currentMachinery());
 
   /** The model of new runs, and the only one that may still change. */
-  public static final Model DEFAULT = V2;
+  public static final Model DEFAULT = V3;
 
   /** The model of stored data that names none. */
   public static final Model UNVERSIONED = V1;
@@ -41,7 +42,7 @@ public enum Model {
   }
 
   /** A frozen model lists the sections whose defaults have changed since. */
-  private static Machinery releasedMachinery() {
+  private static Machinery machineryOfModel1() {
     return new Machinery(
         ClockSettings.MODEL_1,
         LinkSettings.DEFAULT,
@@ -52,6 +53,15 @@ public enum Model {
             StoreSettings.MODEL_1,
             ReplicationSettings.MODEL_1,
             HostSettings.MODEL_1));
+  }
+
+  private static Machinery machineryOfModel2() {
+    return new Machinery(
+        ClockSettings.DEFAULT,
+        LinkSettings.DEFAULT,
+        NodeSettings.DEFAULT,
+        RetentionSettings.DEFAULT,
+        List.of(ConsensusSettings.MODEL_2, ReplicationSettings.MODEL_2));
   }
 
   private static Machinery currentMachinery() {
@@ -93,7 +103,7 @@ public enum Model {
   public boolean hasDynamicDiscovery() {
     return switch (this) {
       case V1 -> false;
-      case V2 -> true;
+      case V2, V3 -> true;
     };
   }
 
@@ -101,7 +111,7 @@ public enum Model {
   public boolean scoresOutcomes() {
     return switch (this) {
       case V1 -> false;
-      case V2 -> true;
+      case V2, V3 -> true;
     };
   }
 
@@ -109,7 +119,7 @@ public enum Model {
   public Routing routing() {
     return switch (this) {
       case V1 -> Routing.pageSeverityOnly();
-      case V2 -> Routing.usual();
+      case V2, V3 -> Routing.usual();
     };
   }
 
@@ -123,6 +133,7 @@ public enum Model {
     return switch (this) {
       case V1 -> RulesV1.GROUPS;
       case V2 -> RulesV2.GROUPS;
+      case V3 -> RulesV3.GROUPS;
     };
   }
 
@@ -135,11 +146,25 @@ public enum Model {
     static final List<RuleGroup> GROUPS = V2.parseRules();
   }
 
+  private static final class RulesV3 {
+    static final List<RuleGroup> GROUPS = V3.parseRules();
+  }
+
   /** The files of its built-in rules. */
   public List<RulePack> rulePacks() {
     return switch (this) {
       case V1 -> List.of(RulePack.TRUTH_HEALTH, RulePack.ASYNC_HEALTH);
-      case V2 -> RulePack.standardPacks();
+      case V2 ->
+          List.of(
+              RulePack.TRUTH_HEALTH,
+              RulePack.ASYNC_HEALTH,
+              RulePack.HOSTS,
+              RulePack.ETCD,
+              RulePack.STORE,
+              RulePack.MYSQL,
+              RulePack.KUBERNETES,
+              RulePack.TIME);
+      case V3 -> RulePack.standardPacks();
     };
   }
 

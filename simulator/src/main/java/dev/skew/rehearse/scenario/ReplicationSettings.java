@@ -68,6 +68,9 @@ public record ReplicationSettings(
   /** The defaults of model 1, which is frozen. */
   static final ReplicationSettings MODEL_1 = defaults(Server.defaults(0, false, true));
 
+  /** The defaults of model 2, which is frozen. */
+  static final ReplicationSettings MODEL_2 = defaults(Server.defaults(151, true, false));
+
   /** Settings with the default server configuration. */
   public ReplicationSettings(
       Distribution applyTime,

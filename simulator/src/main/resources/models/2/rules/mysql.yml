@@ -1,0 +1,52 @@
+# Alerts for the connections, locks and commits of MySQL servers.
+# The exporter cannot connect to a server that is out of connections, so gauges use last_over_time.
+groups:
+- name: mysql
+  interval: 15s
+  rules:
+  - alert: MysqlUnreachable
+    expr: mysql_up == 0
+    for: 30s
+    labels: {severity: page, team: data-platform}
+    annotations:
+      summary: "MySQL on {{ $labels.instance }} is down, frozen or out of connections"
+      remedy: check the process, then connect as an administrator and run SHOW PROCESSLIST
+  - alert: MysqlConnectionsNearLimit
+    expr: |
+      last_over_time(mysql_global_status_threads_connected[5m])
+      / last_over_time(mysql_global_variables_max_connections[5m]) > 0.75
+    for: 1m
+    labels: {severity: warn, team: data-platform}
+    annotations:
+      summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connections"
+      remedy: find the user in SHOW PROCESSLIST, lock the account and kill its connections
+  - alert: MysqlRowLockWaits
+    expr: last_over_time(mysql_global_status_innodb_row_lock_current_waits[5m]) > 0
+    for: 30s
+    labels: {severity: page, team: data-platform}
+    annotations:
+      summary: "{{ $value }} statements on {{ $labels.instance }} are waiting for row locks"
+      remedy: kill the blocking connection that sys.innodb_lock_waits names
+  - alert: MysqlSlowQueries
+    expr: rate(mysql_global_status_slow_queries[1m]) > 0.1
+    for: 90s
+    labels: {severity: warn, team: data-platform}
+    annotations:
+      summary: "{{ $value | humanize }} statements per second are slow on {{ $labels.instance }}"
+      remedy: check their state in SHOW PROCESSLIST
+  - alert: MysqlCommitsStalled
+    expr: |
+      last_over_time(mysql_global_status_innodb_os_log_pending_fsyncs[5m]) > 0
+      unless increase(mysql_global_status_innodb_os_log_fsyncs[1m]) > 0
+    for: 30s
+    labels: {severity: page, team: data-platform}
+    annotations:
+      summary: "Commits on {{ $labels.instance }} are waiting for a full or stalled disk"
+      remedy: check df, and free space with PURGE BINARY LOGS
+  - alert: MysqlReplicaLag
+    expr: (mysql_slave_status_seconds_behind_master or mysql_slave_status_seconds_behind_source) > 10
+    for: 15s
+    labels: {severity: page, team: data-platform}
+    annotations:
+      summary: "{{ $labels.instance }} is {{ $value | humanizeDuration }} behind its source"
+      remedy: check SQL_Delay and the state of the applier in SHOW REPLICA STATUS
