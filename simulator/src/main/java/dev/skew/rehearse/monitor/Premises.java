@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.host.Tickets;
+import dev.skew.world.node.ConfigFile;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,11 @@ public final class Premises {
   /** The host of a server. */
   public OperatingSystem operatingSystem(NodeId node) {
     return cluster.operatingSystem(node);
+  }
+
+  /** The configuration files of a server. */
+  public List<ConfigFile> configFiles(NodeId node) {
+    return cluster.software(node).configFiles();
   }
 
   /** A system's own view of its servers and disks, if that system is deployed. */

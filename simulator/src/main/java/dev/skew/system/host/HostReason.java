@@ -13,6 +13,8 @@ enum HostReason implements ReasonCode {
   MACHINE_DOWN("the machine of {0} is down, so no process can run on it"),
   NOT_RUNNING("the server of {0} is not running"),
   TOO_MANY_TICKETS("a run is limited to {0} tickets"),
+  NO_CONFIG_FILE("{0} has no configuration file {1}"),
+  UNSUPPORTED_SETTING("not supported: {0}"),
   NO_SUCH_FILE("{0} has no removable file {1}; list its files with du");
 
   private final String template;

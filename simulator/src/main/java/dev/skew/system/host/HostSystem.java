@@ -62,7 +62,7 @@ public final class HostSystem
             HostRepairs.ALL,
             NetworkActs.ALL,
             UnitActs.ALL,
-            List.of(Escalations.TYPE),
+            List.of(WriteFile.TYPE, Escalations.TYPE),
             TimeFaults.ALL)
         .flatMap(List::stream)
         .toList();

@@ -30,6 +30,11 @@ public interface ServerSoftware {
     return 0;
   }
 
+  /** The files that operators can edit. */
+  default List<ConfigFile> configFiles() {
+    return List.of();
+  }
+
   /** The directory of the files in {@link #diskUsage}. */
   default String dataDirectory(String unit) {
     return "/var/lib/" + unit;

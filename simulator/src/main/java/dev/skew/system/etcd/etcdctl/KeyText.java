@@ -1,11 +1,8 @@
 package dev.skew.system.etcd.etcdctl;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import dev.skew.world.fault.PercentEncoding;
 
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-
-/** Percent-encoding, which makes any key or value one word of a {@code chaos} line. */
+/** A key or value as one word of a {@code chaos} line. */
 public final class KeyText {
 
   private static final int MAX_LENGTH = 1_800;
@@ -13,19 +10,11 @@ public final class KeyText {
   private KeyText() {}
 
   public static String encode(String text) {
-    return URLEncoder.encode(text, UTF_8)
-        .replace("+", "%20")
-        .replace("*", "%2A")
-        .replace("%2F", "/")
-        .replaceFirst("^-", "%2D");
+    return PercentEncoding.encode(text);
   }
 
   public static String decode(String word) {
-    String text = URLDecoder.decode(word, UTF_8);
-    if (!fits(text)) {
-      throw new IllegalArgumentException("must be at most " + MAX_LENGTH + " characters");
-    }
-    return text;
+    return PercentEncoding.decode(word, MAX_LENGTH);
   }
 
   /** Whether two such texts fit into one line. */

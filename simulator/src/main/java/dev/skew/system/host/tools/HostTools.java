@@ -46,6 +46,7 @@ public final class HostTools {
   public static List<FileSource> files(Hosts hosts) {
     return List.of(
         new TimeConfig(hosts),
+        new ConfigFiles(hosts),
         new KernelFiles(hosts),
         new ProcessFiles(hosts),
         new HostFiles(hosts));

@@ -1,0 +1,71 @@
+package dev.skew.system.host;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.host.tools.ConfigFiles;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.PercentEncoding;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.node.ConfigFile;
+import dev.skew.world.topology.NodeId;
+import java.util.Optional;
+
+/** An operator replaces the text of a server's configuration file. */
+record WriteFile(String path, String text) implements Fault {
+
+  private static final Flag<String> PATH =
+      encoded("path", "PATH", "configuration file, such as /etc/default/etcd").withDefault(null);
+  private static final Flag<String> TEXT = encoded("text", "TEXT", "new content, percent-encoded");
+
+  static final FaultType<WriteFile> TYPE =
+      FaultType.of("host", "write-file", WriteFile.class)
+          .atOnce()
+          .with(PATH, WriteFile::path)
+          .with(TEXT, WriteFile::text)
+          .make(
+              "replace a configuration file, which the server reads at its next start",
+              args -> new WriteFile(args.get(PATH), args.get(TEXT)))
+          .refuse(WriteFile::refuse)
+          .apply(
+              act ->
+                  act.nodes()
+                      .forEach(node -> file(act, node).orElseThrow().setText(act.fault().text())));
+
+  @Override
+  public boolean isRemedy() {
+    return true;
+  }
+
+  private static Flag<String> encoded(String name, String value, String help) {
+    return new Flag<>(
+        name,
+        value,
+        word -> PercentEncoding.decode(word, ConfigFiles.MAX_ENCODED_LENGTH),
+        PercentEncoding::encode,
+        "",
+        help);
+  }
+
+  private static Optional<Reason> refuse(ActiveFault<WriteFile> act) {
+    return NodeFaults.refuseClients(act)
+        .or(() -> act.nodes().stream().flatMap(node -> refuse(act, node).stream()).findFirst());
+  }
+
+  private static Optional<Reason> refuse(ActiveFault<WriteFile> act, NodeId node) {
+    if (act.isMachineDown(node)) {
+      return Optional.of(HostReason.MACHINE_DOWN.with(node));
+    }
+    Optional<ConfigFile> file = file(act, node);
+    return file.isEmpty()
+        ? Optional.of(HostReason.NO_CONFIG_FILE.with(node, act.fault().path()))
+        : file.get().unsupported(act.fault().text()).map(HostReason.UNSUPPORTED_SETTING::with);
+  }
+
+  private static Optional<ConfigFile> file(ActiveFault<WriteFile> act, NodeId node) {
+    return act.get(Cluster.class).software(node).configFiles().stream()
+        .filter(each -> each.path().equals(act.fault().path()))
+        .findFirst();
+  }
+}

@@ -1,0 +1,61 @@
+package dev.skew.system.host.tools;
+
+import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.FileException;
+import dev.skew.rehearse.shell.FileSource;
+import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.VirtualFile;
+import dev.skew.world.fault.PercentEncoding;
+import dev.skew.world.node.ConfigFile;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The configuration files of a node's server. Root can change them, which is recorded. */
+public record ConfigFiles(Hosts hosts) implements FileSource {
+
+  /** What fits into a {@code chaos} line beside the other flags. */
+  public static final int MAX_ENCODED_LENGTH = 3_800;
+
+  @Override
+  public List<VirtualFile> files(@Nullable NodeId host) {
+    return of(host).stream()
+        .map(file -> VirtualFile.text(file.path(), hosts.premises().dateNanos(host), file::text))
+        .toList();
+  }
+
+  @Override
+  public Optional<Turn> write(Call call, String path, String text, boolean isAppend)
+      throws FileException {
+    NodeId host = call.host();
+    ConfigFile file =
+        of(host).stream().filter(each -> each.path().equals(path)).findFirst().orElse(null);
+    if (host == null || file == null) {
+      return Optional.empty();
+    }
+    if (!call.isRoot()) {
+      throw new FileException("Permission denied");
+    }
+    String content = (isAppend ? file.text() : "") + text;
+    String encoded = PercentEncoding.encode(content);
+    if (encoded.length() > MAX_ENCODED_LENGTH) {
+      throw new FileException(
+          "File too large (Skew keeps about 2,500 characters; delete the lines that are not needed)");
+    }
+    Optional<String> unsupported = file.unsupported(content);
+    if (unsupported.isPresent()) {
+      throw new FileException("Operation not supported (" + unsupported.get() + ")");
+    }
+    String command = "host write-file --path " + path + (content.isEmpty() ? "" : " --text ");
+    return Optional.of(
+        content.equals(file.text())
+            ? Turn.print("")
+            : new Node(hosts, host, call).act(command + encoded));
+  }
+
+  private List<ConfigFile> of(@Nullable NodeId host) {
+    return host == null ? List.of() : hosts.premises().configFiles(host);
+  }
+}
