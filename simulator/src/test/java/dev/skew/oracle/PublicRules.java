@@ -14,7 +14,7 @@ import java.util.List;
 /** Published rule files, from the directory in {@code SKEW_MONITORING_FILES}. */
 public final class PublicRules {
 
-  private static final Path ROOT =
+  public static final Path ROOT =
       Path.of(
           System.getenv()
               .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"));

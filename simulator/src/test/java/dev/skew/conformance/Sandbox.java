@@ -1,0 +1,41 @@
+package dev.skew.conformance;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.shell.Desk;
+import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.List;
+
+/** The simulated side. */
+final class Sandbox implements Side {
+
+  private final Desk desk;
+
+  Sandbox(Scenario scenario, long seed, String rules) throws BadFileException {
+    RuleFile file = RuleFile.read("rules.yml", rules, scenario.monitoring().dialect());
+    desk =
+        new Desk(
+            RunRequest.of(scenario, seed),
+            WARM_UP.toNanos(),
+            List.of(),
+            AlertingConfig.of(file.groups()),
+            RunListener.NONE);
+    desk.type("claim() { :; }");
+  }
+
+  @Override
+  public ShellAnswer run(String command) {
+    desk.type(": >/tmp/stdout");
+    ShellAnswer answer = desk.type("{ " + command + "\n} >/tmp/stdout");
+    return new ShellAnswer(desk.type("cat /tmp/stdout").out(), answer.err(), answer.exitCode());
+  }
+
+  @Override
+  public void close() {
+    desk.close();
+  }
+}
