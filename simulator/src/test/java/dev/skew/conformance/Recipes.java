@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** Reads the shell scripts that the project teaches. */
 final class Recipes {
@@ -21,7 +22,7 @@ final class Recipes {
     String[] parts = reference.split("#", 2);
     List<String> lines = Files.readAllLines(Rig.PROJECT.resolve(parts[0]));
     if (parts.length == 2) {
-      lines = parts[0].endsWith(".md") ? blocks(lines, parts[1]) : steps(lines, parts[1]);
+      lines = parts[0].endsWith(".md") ? blocks(lines, parts[1]::equals) : steps(lines, parts[1]);
     }
     if (lines.isEmpty()) {
       throw new IllegalArgumentException(reference + " has no commands");
@@ -49,7 +50,8 @@ final class Recipes {
     return script;
   }
 
-  private static List<String> blocks(List<String> markdown, String anchor) {
+  /** The lines of the {@code sh} blocks in the sections with these anchors. */
+  static List<String> blocks(List<String> markdown, Predicate<String> anchors) {
     List<String> script = new ArrayList<>();
     String section = "";
     String fence = "";
@@ -58,7 +60,7 @@ final class Recipes {
         fence = fence.isEmpty() ? line.strip() : "";
       } else if (fence.isEmpty() && line.startsWith("#")) {
         section = anchorOf(line);
-      } else if (fence.equals("```sh") && section.equals(anchor)) {
+      } else if (fence.equals("```sh") && anchors.test(section)) {
         script.add(line);
       }
     }

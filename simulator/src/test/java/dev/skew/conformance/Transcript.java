@@ -49,6 +49,10 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
     return nameOf(file);
   }
 
+  String system() {
+    return file.getName(file.getNameCount() - 2).toString();
+  }
+
   Rig rig() {
     return new Rig(file.resolveSibling("rig"));
   }
