@@ -34,15 +34,24 @@ groups:
     annotations:
       summary: "{{ $value | humanize }} statements per second are slow on {{ $labels.instance }}"
       remedy: check their state in SHOW PROCESSLIST
+  # A stalled disk leaves a sync pending. A full one does not, and shows only in the process list
+  # (--collect.info_schema.processlist).
+  - record: instance:mysql_commit_wait_seconds:mean
+    expr: |
+      max without (command, state) (
+        mysql_info_schema_processlist_seconds{state="waiting_for_handler_commit"}
+        / mysql_info_schema_processlist_threads{state="waiting_for_handler_commit"})
+      or 0 * (mysql_up == 1)
   - alert: MysqlCommitsStalled
     expr: |
       last_over_time(mysql_global_status_innodb_os_log_pending_fsyncs[5m]) > 0
       unless increase(mysql_global_status_innodb_os_log_fsyncs[1m]) > 0
+      or last_over_time(instance:mysql_commit_wait_seconds:mean[5m]) > 10
     for: 30s
     labels: {severity: page, team: data-platform}
     annotations:
       summary: "Commits on {{ $labels.instance }} are waiting for a full or stalled disk"
-      remedy: check df, and free space with PURGE BINARY LOGS
+      remedy: check df; PURGE BINARY LOGS needs some free space, so delete a file first
   - alert: MysqlReplicaLag
     expr: (mysql_slave_status_seconds_behind_master or mysql_slave_status_seconds_behind_source) > 10
     for: 15s

@@ -72,7 +72,7 @@ class RulePacksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml"})
+  @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml", "mysql.yml"})
   void alertsFireWhenTheirTestsSay(String name) throws IOException, BadFileException {
     Path file = RULES.resolve("tests").resolve(name);
     for (Mode mode : Mode.values()) {
@@ -91,7 +91,7 @@ class RulePacksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml"})
+  @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml", "mysql.yml"})
   void promtoolSaysTheSameOfTheTests(String name) throws IOException, InterruptedException {
     assumeTrue(isInstalled(), "SKIPPED: rules are NOT tried with promtool, which is not there");
 
