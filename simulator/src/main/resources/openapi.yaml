@@ -3554,7 +3554,7 @@ components:
         model:
           type: integer
           minimum: 1
-          description: "Version of the simulation model (default: the scenario's `model`, or 2)."
+          description: "Version of the simulation model (default: the scenario's `model`, or 3)."
         speed:
           type: number
           default: 1

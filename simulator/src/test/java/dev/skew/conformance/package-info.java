@@ -3,7 +3,7 @@
  *
  * <p>A {@code Transcript} is a list of {@code Step}s, each a shell command whose answer is reduced
  * to facts. A {@code Side} answers the commands: {@code Sandbox} is Skew, and {@code Lab} holds the
- * real programs of a {@code Rig}. The format is described in {@code docs/fidelity.md}.
+ * real programs of a {@code Rig}. The format is described in {@code docs/conformance.md}.
  */
 @NullMarked
 package dev.skew.conformance;
