@@ -20,6 +20,13 @@ import java.time.Duration;
  * @param watchers clients that watch all keys during the whole run
  * @param certificateExpiry from the start of the run until the members' certificates expire; zero
  *     for no TLS
+ * @param configFile whether members start by {@code /etc/default/etcd}; without it, they always
+ *     have the flags that let them join
+ * @param initialClusterState what that file says at first
+ * @param dataOwnership whether a member fails to start unless the user etcd owns its data directory
+ * @param clientFailover whether clients skip the members to which they have no connection
+ * @param serverDetails whether every call of etcdctl counts in the metrics, and members treat their
+ *     peer connections and their own removal as etcd does
  */
 public record ConsensusSettings(
     Release release,
@@ -37,15 +44,62 @@ public record ConsensusSettings(
     boolean raftOnly,
     Backend backend,
     int watchers,
-    Duration certificateExpiry) {
+    Duration certificateExpiry,
+    boolean configFile,
+    ClusterState initialClusterState,
+    boolean dataOwnership,
+    boolean clientFailover,
+    boolean serverDetails) {
 
-  public static final ConsensusSettings DEFAULT = defaults(false);
+  public static final ConsensusSettings DEFAULT = defaults(false, true);
 
   /** The defaults of model 1, which is frozen. */
-  static final ConsensusSettings MODEL_1 = defaults(true);
+  static final ConsensusSettings MODEL_1 = defaults(true, false);
 
   /** The defaults of model 2, which is frozen. */
-  static final ConsensusSettings MODEL_2 = defaults(false);
+  static final ConsensusSettings MODEL_2 = defaults(false, false);
+
+  /** Without a configuration file, client failover and server details. */
+  public ConsensusSettings(
+      Release release,
+      Duration tick,
+      Duration heartbeat,
+      Duration election,
+      boolean preVote,
+      boolean checkQuorum,
+      Duration requestTimeout,
+      int snapshotCount,
+      int catchUpEntries,
+      boolean voteEvidence,
+      Unsafe unsafe,
+      boolean preVoteByVersion,
+      boolean raftOnly,
+      Backend backend,
+      int watchers,
+      Duration certificateExpiry) {
+    this(
+        release,
+        tick,
+        heartbeat,
+        election,
+        preVote,
+        checkQuorum,
+        requestTimeout,
+        snapshotCount,
+        catchUpEntries,
+        voteEvidence,
+        unsafe,
+        preVoteByVersion,
+        raftOnly,
+        backend,
+        watchers,
+        certificateExpiry,
+        false,
+        ClusterState.NEW,
+        false,
+        false,
+        false);
+  }
 
   /** Raft settings with an explicit pre-vote, and the default server. */
   public ConsensusSettings(
@@ -79,7 +133,7 @@ public record ConsensusSettings(
         Duration.ZERO);
   }
 
-  private static ConsensusSettings defaults(boolean raftOnly) {
+  private static ConsensusSettings defaults(boolean raftOnly, boolean isDetailed) {
     return new ConsensusSettings(
         Release.V3_4,
         Duration.ofMillis(100),
@@ -96,7 +150,12 @@ public record ConsensusSettings(
         raftOnly,
         Backend.DEFAULT,
         0,
-        Duration.ZERO);
+        Duration.ZERO,
+        isDetailed,
+        ClusterState.NEW,
+        false,
+        isDetailed,
+        isDetailed);
   }
 
   public int heartbeatTicks() {
@@ -115,6 +174,23 @@ public record ConsensusSettings(
     private final String label;
 
     Release(String label) {
+      this.label = label;
+    }
+
+    @Override
+    public String label() {
+      return label;
+    }
+  }
+
+  /** The values of {@code --initial-cluster-state}. */
+  public enum ClusterState implements Labelled {
+    NEW("new"),
+    EXISTING("existing");
+
+    private final String label;
+
+    ClusterState(String label) {
       this.label = label;
     }
 

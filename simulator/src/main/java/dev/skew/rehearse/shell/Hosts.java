@@ -62,7 +62,8 @@ public final class Hosts {
     return "10.244.0." + (node.index() + 10);
   }
 
-  private static boolean isCalled(NodeId node, String name) {
+  /** Whether a name or address is that of a node. */
+  public static boolean isCalled(NodeId node, String name) {
     return name.equals(node.name()) || name.equals(address(node)) || name.equals(podAddress(node));
   }
 

@@ -255,14 +255,15 @@ final class BackendFaults {
       EtcdSoftware software = etcd(act).software(node);
       ServerOptions old = software.settings().options();
       software.configure(
-          new ServerOptions(
-              old.raftOnly(),
-              old.version(),
-              act.fault().quotaBytes().orElse(old.quotaBytes()),
-              act.fault()
-                  .autoCompaction()
-                  .map(Duration::toNanos)
-                  .orElse(old.autoCompactionNanos())));
+          act.fault().quotaBytes().orElse(old.quotaBytes()),
+          act.fault().autoCompaction().map(Duration::toNanos).orElse(old.autoCompactionNanos()));
+      etcd(act)
+          .config(node)
+          .ifPresent(
+              config -> {
+                act.fault().quotaBytes().ifPresent(config::setQuota);
+                act.fault().autoCompaction().ifPresent(config::setRetention);
+              });
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.rehearse.scenario.ConsensusSettings;
+import dev.skew.rehearse.scenario.ConsensusSettings.ClusterState;
 import dev.skew.rehearse.scenario.ConsensusSettings.Release;
 import dev.skew.rehearse.scenario.ConsensusSettings.Unsafe;
 import dev.skew.rehearse.scenario.Field;
@@ -142,6 +143,36 @@ final class ConsensusTable {
           Scalars.duration(Duration.ZERO, MAX_VALIDITY),
           ConsensusSettings::certificateExpiry,
           "Time until the members' TLS certificates expire; 0s means no TLS.");
+  private static final Field<ConsensusSettings, Boolean> CONFIG_FILE =
+      Field.of(
+          "configFile",
+          Scalars.BOOLEAN,
+          ConsensusSettings::configFile,
+          "Start members by /etc/default/etcd. Off before model 3, where they always find their cluster.");
+  private static final Field<ConsensusSettings, ClusterState> CLUSTER_STATE =
+      Field.of(
+          "initialClusterState",
+          Shapes.choice(ClusterState.values()),
+          ConsensusSettings::initialClusterState,
+          "ETCD_INITIAL_CLUSTER_STATE in that file. With new, members that all lose their data start an empty cluster.");
+  private static final Field<ConsensusSettings, Boolean> DATA_OWNERSHIP =
+      Field.of(
+          "dataOwnership",
+          Scalars.BOOLEAN,
+          ConsensusSettings::dataOwnership,
+          "Run etcd as the user etcd, as Debian does, so that a directory restored by root needs chown.");
+  private static final Field<ConsensusSettings, Boolean> CLIENT_FAILOVER =
+      Field.of(
+          "clientFailover",
+          Scalars.BOOLEAN,
+          ConsensusSettings::clientFailover,
+          "Let clients skip members to which they have no connection, as clientv3 does. Off before model 3.");
+  private static final Field<ConsensusSettings, Boolean> SERVER_DETAILS =
+      Field.of(
+          "serverDetails",
+          Scalars.BOOLEAN,
+          ConsensusSettings::serverDetails,
+          "Count etcdctl's calls in the metrics, and treat peer connections as etcd does. Off before model 3.");
 
   static final ObjectShape<ConsensusSettings> CONSENSUS =
       ObjectShape.of(
@@ -151,7 +182,9 @@ final class ConsensusTable {
           .with(RELEASE, TICK, HEARTBEAT, ELECTION, PRE_VOTE, CHECK_QUORUM, REQUEST_TIMEOUT)
           .with(SNAPSHOT_COUNT, CATCH_UP, VOTE_EVIDENCE, UNSAFE_OF)
           .with(RAFT_ONLY, BACKEND, WATCHERS, CERTIFICATE_EXPIRY)
+          .with(CONFIG_FILE, CLUSTER_STATE, DATA_OWNERSHIP, CLIENT_FAILOVER, SERVER_DETAILS)
           .check(ConsensusTable::checkRaftOnly, RAFT_ONLY)
+          .check(ConsensusTable::checkConfigFile, RAFT_ONLY, CONFIG_FILE)
           .check(values -> refuseBrokenTicks(values, HEARTBEAT), TICK, HEARTBEAT)
           .check(values -> refuseBrokenTicks(values, ELECTION), TICK, ELECTION)
           .check(ConsensusTable::checkTimers, HEARTBEAT, ELECTION)
@@ -177,13 +210,28 @@ final class ConsensusTable {
         values.get(RAFT_ONLY),
         values.get(BACKEND),
         values.get(WATCHERS),
-        values.get(CERTIFICATE_EXPIRY));
+        values.get(CERTIFICATE_EXPIRY),
+        values.get(CONFIG_FILE) && !values.get(RAFT_ONLY),
+        values.get(CLUSTER_STATE),
+        values.get(DATA_OWNERSHIP),
+        values.get(CLIENT_FAILOVER),
+        values.get(SERVER_DETAILS) && !values.get(RAFT_ONLY));
   }
 
   private static void checkRaftOnly(Values values) {
     for (Field<ConsensusSettings, ?> field : List.of(BACKEND, WATCHERS, CERTIFICATE_EXPIRY)) {
       if (values.get(RAFT_ONLY) && values.isGiven(field)) {
         values.reject(field, "requires raftOnly: false, which is the default from model 2");
+      }
+    }
+  }
+
+  private static void checkConfigFile(Values values) {
+    for (Field<ConsensusSettings, ?> field : List.of(CLUSTER_STATE, DATA_OWNERSHIP)) {
+      if ((values.get(RAFT_ONLY) || !values.get(CONFIG_FILE)) && values.isGiven(field)) {
+        values.reject(
+            field,
+            "requires configFile: true and raftOnly: false, which are the defaults from model 3");
       }
     }
   }

@@ -2,12 +2,15 @@ package dev.skew.system.etcd;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.system.etcd.server.RaftWal;
 import dev.skew.world.node.NodeActor;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Stops members, replaces their data directories and starts them again. */
 final class DataDirectories {
@@ -16,6 +19,7 @@ final class DataDirectories {
   private static final long COPY_NANOS = 2 * SimTime.SECOND;
 
   private final Cluster cluster;
+  private final Map<NodeId, DataOwner> owners = new TreeMap<>();
   private int clusters;
 
   DataDirectories(Cluster cluster) {
@@ -28,6 +32,20 @@ final class DataDirectories {
 
   EtcdSoftware software(NodeId node) {
     return (EtcdSoftware) cluster.software(node);
+  }
+
+  DataOwner owner(NodeId node) {
+    return owners.getOrDefault(node, DataOwner.ETCD);
+  }
+
+  void setOwner(NodeId node, DataOwner owner) {
+    owners.put(node, owner);
+  }
+
+  /** Replaces the data of a stopped member, as automation does that sets the right owner. */
+  void write(NodeId node, RaftWal.Backup backup) {
+    software(node).restore(node, backup);
+    setOwner(node, DataOwner.ETCD);
   }
 
   void stop(List<NodeId> nodes) {
@@ -52,7 +70,7 @@ final class DataDirectories {
     whileStopped(
         nodes,
         () -> {
-          nodes.forEach(node -> software(node).restore(node, backup));
+          nodes.forEach(node -> write(node, backup));
           for (NodeId node : nodes) {
             if (software(node).settings().options().raftOnly()) {
               cluster.tell(node, new NodeActor.Start());

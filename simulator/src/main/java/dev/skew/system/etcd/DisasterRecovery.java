@@ -51,6 +51,7 @@ final class DisasterRecovery {
   private final Map<String, EtcdImage> snapshots = new TreeMap<>();
   private final Map<NodeId, List<NodeId>> preparedPeers = new TreeMap<>();
   private final Map<String, SnapshotFile> files = new TreeMap<>();
+  private final Set<Integer> emptyLineages = new TreeSet<>();
   private Consumer<StoreView> onRebuilt = data -> {};
   private @Nullable Restore restore;
   private int lineages;
@@ -155,8 +156,15 @@ final class DisasterRecovery {
     prepare(node, Bootstrap.forced(node, directories.software(node), ++lineages));
   }
 
+  /** For members that start a cluster without data. */
+  int newEmptyLineage() {
+    group.expectOtherLineages();
+    emptyLineages.add(++lineages);
+    return lineages;
+  }
+
   private void prepare(NodeId node, RaftWal.Backup data) {
-    directories.software(node).restore(node, data);
+    directories.write(node, data);
     preparedPeers.put(node, data.snapshot().configuration().members());
     group.expectOtherLineages();
   }
@@ -169,13 +177,20 @@ final class DisasterRecovery {
     }
   }
 
-  /** Data that was prepared offline becomes the cluster once its members elect a leader. */
+  /**
+   * Data that was prepared offline becomes the cluster once its members elect a leader. An empty
+   * cluster does so only if the present one has no leader.
+   */
   private void onRaftEvent(EtcdLogged logged) {
     if (lineages > group.lineage()
         && logged.notice() instanceof RaftNotice.RoleChanged changed
-        && changed.to() == Role.LEADER
-        && directories.software(logged.node()).identity().lineage() > group.lineage()) {
-      adopt(directories.software(logged.node()).wal().backup());
+        && changed.to() == Role.LEADER) {
+      EtcdSoftware software = directories.software(logged.node());
+      int lineage = software.identity().lineage();
+      if (lineage > group.lineage()
+          && (!emptyLineages.contains(lineage) || group.leader().isEmpty())) {
+        adopt(software.wal().backup());
+      }
     }
   }
 
@@ -203,7 +218,14 @@ final class DisasterRecovery {
   void forceNewCluster(NodeId node, Answer answer) {
     List<NodeId> nodes = List.of(node);
     directories.stop(nodes);
+    // Members without data would start an empty cluster while the survivor does not answer.
+    directories.stop(group.members().stream().filter(this::mayStartEmptyCluster).toList());
     directories.afterCopy(() -> directories.whileStopped(nodes, () -> force(node, answer)));
+  }
+
+  private boolean mayStartEmptyCluster(NodeId node) {
+    EtcdSoftware software = directories.software(node);
+    return software.isEmpty() && !software.configFiles().isEmpty();
   }
 
   private void force(NodeId node, Answer answer) {

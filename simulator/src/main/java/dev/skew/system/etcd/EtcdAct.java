@@ -1,5 +1,6 @@
 package dev.skew.system.etcd;
 
+import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
@@ -57,8 +58,15 @@ sealed interface EtcdAct extends Fault {
   /** An operator deletes a data directory. */
   record Wipe() implements Remedy {}
 
-  /** Adds a member, without touching its data directory. */
-  record AddMember(String via, boolean isLearner) implements Remedy {}
+  /** Changes the owner of a data directory. */
+  record Chown(DataOwner owner) implements Remedy {}
+
+  /**
+   * Adds a member, without touching its data directory.
+   *
+   * @param isManual whether it is left to the operator to configure and start it
+   */
+  record AddMember(String via, boolean isLearner, boolean isManual) implements Remedy {}
 
   /** Gives a learner its vote. */
   record PromoteMember(String via) implements Remedy {}
@@ -109,14 +117,16 @@ sealed interface EtcdAct extends Fault {
       if (quotaBytes.isEmpty() && autoCompaction.isEmpty()) {
         throw new IllegalArgumentException("requires --quota or --auto-compaction");
       }
-      quotaBytes.ifPresent(
-          bytes ->
-              requireSize(
-                  "quota", bytes, ConsensusTable.MIN_QUOTA_BYTES, ConsensusTable.MAX_QUOTA_BYTES));
-      autoCompaction.ifPresent(
-          time ->
-              requireDuration(
-                  "auto-compaction", time, Duration.ZERO, ConsensusTable.MAX_RETENTION));
+      quotaBytes.ifPresent(Configure::requireQuota);
+      autoCompaction.ifPresent(Configure::requireRetention);
+    }
+
+    static void requireQuota(long bytes) {
+      requireSize("quota", bytes, ConsensusTable.MIN_QUOTA_BYTES, ConsensusTable.MAX_QUOTA_BYTES);
+    }
+
+    static void requireRetention(Duration time) {
+      requireDuration("auto-compaction", time, Duration.ZERO, ConsensusTable.MAX_RETENTION);
     }
   }
 

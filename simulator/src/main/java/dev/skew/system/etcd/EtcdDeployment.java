@@ -18,6 +18,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.etcdctl.EtcdSite;
 import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.Bootstrap;
@@ -58,6 +59,9 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   private final ConsensusSettings settings;
   private final List<NodeId> voters;
   private final ConsensusGroup group;
+  private final DataDirectories directories;
+  private final Map<NodeId, EtcdConfig> configs = new TreeMap<>();
+  private final Startup startup;
   private final PartitionRepair repair;
   private final DisasterRecovery recovery;
   private final Membership membership;
@@ -77,10 +81,11 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
             .map(Topology.Node::id)
             .toList();
     group = new ConsensusGroup(members(), cluster, this::estimatedBytes);
-    DataDirectories directories = new DataDirectories(cluster);
+    directories = new DataDirectories(cluster);
     repair = new PartitionRepair(cluster, group, directories);
     recovery = new DisasterRecovery(cluster, group, directories);
     membership = new Membership(cluster, group, directories);
+    startup = new Startup(cluster, this, directories, voters);
     workloadKeys = new WorkloadKeys(cluster.scenario());
     watchClients = new WatchClients(cluster, group);
     sides = new SidesWatch(cluster, members());
@@ -114,6 +119,30 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
 
   Membership membership() {
     return membership;
+  }
+
+  DataDirectories directories() {
+    return directories;
+  }
+
+  /** A member's configuration file, if the scenario has them. */
+  Optional<EtcdConfig> config(NodeId node) {
+    return Optional.ofNullable(configs.get(node));
+  }
+
+  @Override
+  public boolean hasConfigFiles() {
+    return settings.configFile();
+  }
+
+  @Override
+  public boolean checksDataOwner() {
+    return settings.dataOwnership();
+  }
+
+  @Override
+  public DataOwner dataOwner(NodeId node) {
+    return directories.owner(node);
   }
 
   WorkloadKeys workloadKeys() {
@@ -186,6 +215,11 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
             cluster.seed().fork("raft", node.id().name()).random());
     software.useCertificates(certificates);
     software.beforeStart(this::prepareStart);
+    if (settings.configFile()) {
+      EtcdConfig config = new EtcdConfig(node.id(), voters, settings);
+      configs.put(node.id(), config);
+      software.useConfigFile(config.file());
+    }
     if (node.spare() && !settings.raftOnly()) {
       software.erase();
     }
@@ -197,6 +231,10 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   }
 
   private Optional<String> prepareStart(NodeId node) {
+    EtcdConfig config = configs.get(node);
+    if (config != null) {
+      return startup.run(node, config);
+    }
     recovery.onStarting(node);
     return software(node).isEmpty() ? membership.discover(node) : Optional.empty();
   }

@@ -24,6 +24,7 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
   /** The share of the quota at which the alert EtcdDatabaseNearQuota fires. */
   private static final double NEAR_QUOTA = 0.8;
 
+  private final EtcdDeployment etcd;
   private final ConsensusGroup group;
   private final Cluster cluster;
   private final int size;
@@ -43,13 +44,14 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
     @Override
     public Optional<RecoveryCheck> of(Deployment deployment, Cluster cluster) {
       return deployment instanceof EtcdDeployment etcd
-          ? Optional.of(new EtcdRecoveryCheck(etcd.group(), cluster))
+          ? Optional.of(new EtcdRecoveryCheck(etcd, cluster))
           : Optional.empty();
     }
   }
 
-  private EtcdRecoveryCheck(ConsensusGroup group, Cluster cluster) {
-    this.group = group;
+  private EtcdRecoveryCheck(EtcdDeployment etcd, Cluster cluster) {
+    this.etcd = etcd;
+    this.group = etcd.group();
     this.cluster = cluster;
     List<NodeId> voters = group.members().stream().filter(id -> !cluster.isOutside(id)).toList();
     this.size = voters.size();
@@ -78,6 +80,9 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
         trouble(node, leader.get()).ifPresent(text -> problems.add(Problem.server(node, text)));
       }
     }
+    membership
+        .members()
+        .forEach(node -> riskAtRestart(node).map(Problem::state).ifPresent(problems::add));
     if (membership.voters().size() < size) {
       problems.add(
           Problem.state(
@@ -92,6 +97,15 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
           .forEach(node -> problems.add(Problem.state(node.name() + " is still near its quota")));
     }
     return problems;
+  }
+
+  private Optional<String> riskAtRestart(NodeId node) {
+    return etcd.config(node)
+        .filter(EtcdConfig::forcesNewCluster)
+        .map(
+            config ->
+                "%s removes all other members at its next start: ETCD_FORCE_NEW_CLUSTER is still set in %s"
+                    .formatted(node, EtcdConfig.PATH));
   }
 
   private static boolean isNearQuota(EtcdServer server) {

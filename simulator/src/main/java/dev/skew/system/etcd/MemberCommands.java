@@ -7,6 +7,7 @@ import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.ConsensusSettings.ClusterState;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.etcd.EtcdAct.AddMember;
 import dev.skew.system.etcd.EtcdAct.MoveLeader;
@@ -32,6 +33,8 @@ final class MemberCommands {
   private static final Flag<NodeSelector> MEMBER =
       Flag.node("node", "NODE", "member", "member, such as etcd-3");
   private static final Flag<Boolean> LEARNER = Flag.toggle("learner", "add it without a vote");
+  private static final Flag<Boolean> MANUAL =
+      Flag.toggle("manual", "do not configure or start it, as etcdctl does not");
 
   static final List<FaultType<?>> ALL =
       List.of(
@@ -41,9 +44,10 @@ final class MemberCommands {
                   .atOnce()
                   .with(VIA, AddMember::via)
                   .with(LEARNER, AddMember::isLearner)
+                  .with(MANUAL, AddMember::isManual)
                   .make(
                       "add a member, which joins once it starts without data (etcdctl member add)",
-                      args -> new AddMember(args.get(VIA), args.get(LEARNER))),
+                      args -> new AddMember(args.get(VIA), args.get(LEARNER), args.get(MANUAL))),
               AddMember::via,
               MemberCommands::add),
           request(
@@ -102,15 +106,29 @@ final class MemberCommands {
 
   private static void change(ActiveFault<?> act, EtcdServer via, MembershipChange.Kind kind) {
     NodeId node = act.nodes().get(0);
+    boolean isProvisioned = !(act.fault() instanceof AddMember add && add.isManual());
     etcd(act)
         .membership()
-        .change(via, new MembershipChange(kind, node), () -> start(act, node), act::answer);
+        .change(
+            via,
+            new MembershipChange(kind, node),
+            () -> {
+              if (isProvisioned) {
+                provision(act, node, via);
+              }
+            },
+            act::answer);
   }
 
-  /** Provisioning starts a new member, unless its machine is off or its service is held down. */
-  private static void start(ActiveFault<?> act, NodeId node) {
+  /** Configures a new member, and starts it unless it has data or something holds it down. */
+  private static void provision(ActiveFault<?> act, NodeId node, EtcdServer via) {
+    List<NodeId> members = via.state().configuration().members();
+    etcd(act)
+        .config(node)
+        .ifPresent(config -> config.setCluster(node, members, ClusterState.EXISTING));
     Cluster cluster = act.get(Cluster.class);
-    if (Objects.requireNonNull(cluster.handle(node)).isPowered()
+    if (etcd(act).software(node).isEmpty()
+        && Objects.requireNonNull(cluster.handle(node)).isPowered()
         && !act.isStopped(node)
         && act.activeOn(node, NodeFault.class).stream().noneMatch(NodeFault::holdsDown)) {
       cluster.joined(node);

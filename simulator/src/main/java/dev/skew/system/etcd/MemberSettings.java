@@ -20,7 +20,8 @@ final class MemberSettings {
             consensus.raftOnly(),
             version(consensus, nodeVersion),
             consensus.raftOnly() ? Long.MAX_VALUE : consensus.backend().quotaBytes(),
-            consensus.backend().autoCompaction().toNanos());
+            consensus.backend().autoCompaction().toNanos(),
+            consensus.serverDetails());
     return new EtcdSettings(
         raft(consensus, options.isAtLeast(5)),
         consensus.tick().toNanos(),

@@ -27,8 +27,8 @@ final class Membership {
     this.directories = directories;
   }
 
-  /** Asks a member for a change, and calls {@code start} if an added node has no data yet. */
-  void change(EtcdServer via, MembershipChange change, Runnable start, Answer answer) {
+  /** Asks a member for a change, and calls {@code onAdded} if it has added or promoted a node. */
+  void change(EtcdServer via, MembershipChange change, Runnable onAdded, Answer answer) {
     NodeId node = change.node();
     boolean isRemoval = change.kind() == MembershipChange.Kind.REMOVE;
     cluster
@@ -40,8 +40,8 @@ final class Membership {
             (done, text) -> {
               if (done && isRemoval && !belongsToLargerCluster(node, via)) {
                 cluster.left(node);
-              } else if (done && !isRemoval && directories.software(node).isEmpty()) {
-                start.run();
+              } else if (done && !isRemoval) {
+                onAdded.run();
               }
               answer.onAnswer(done, text);
             });
@@ -67,8 +67,8 @@ final class Membership {
   }
 
   /**
-   * Joins a node to the cluster that lists it as unstarted, as {@code --initial-cluster-state
-   * existing} does. The result is the error with which its process exits otherwise.
+   * Joins a node that has no configuration file to the cluster that lists it as unstarted. The
+   * result is the error with which its process exits otherwise.
    */
   Optional<String> discover(NodeId node) {
     List<EtcdServer> peers =
@@ -81,9 +81,7 @@ final class Membership {
         peers.stream().filter(peer -> peer.state().configuration().contains(node)).toList();
     for (EtcdServer peer : listing) {
       if (!peer.store().roster().published().containsKey(node)) {
-        directories.software(node).restore(node, Bootstrap.joining(peer));
-        directories.connect(List.of(node), peer.state().configuration().members());
-        cluster.joined(node);
+        join(node, peer);
         return Optional.empty();
       }
     }
@@ -95,6 +93,13 @@ final class Membership {
         peers.isEmpty()
             ? "discovery failed: cannot fetch cluster info from peer urls"
             : "discovery failed: error validating peerURLs: member count is unequal");
+  }
+
+  /** Gives a starting process without data the IDs that a peer knows. */
+  void join(NodeId node, EtcdServer peer) {
+    directories.write(node, Bootstrap.joining(peer));
+    directories.connect(List.of(node), peer.state().configuration().members());
+    cluster.joined(node);
   }
 
   /** Clients are not given the addresses of learners, which would reject their requests. */

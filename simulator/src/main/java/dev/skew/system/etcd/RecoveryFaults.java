@@ -16,6 +16,7 @@ import dev.skew.system.etcd.EtcdAct.RenewCertificate;
 import dev.skew.system.etcd.EtcdAct.RestoreSnapshot;
 import dev.skew.system.etcd.EtcdAct.SaveSnapshot;
 import dev.skew.system.etcd.EtcdAct.SnapshotStatus;
+import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.Certificates.Validity;
 import dev.skew.world.fault.NodeSelector;
@@ -68,6 +69,9 @@ final class RecoveryFaults {
       Flag.node("node", "NODE", "member", "member whose data to keep; it may be down");
   private static final Flag<Boolean> OFFLINE =
       Flag.toggle("offline", "only write the data directory of a stopped member");
+  private static final Flag<DataOwner> OWNER =
+      Flag.choice(
+          "owner", DataOwner.values(), DataOwner.ETCD, "new owner; none if the directory is gone");
   private static final Flag<Duration> DELAY =
       Flag.duration("in", Duration.ZERO, "time until the certificate expires");
   private static final Flag<Duration> VALIDITY =
@@ -79,7 +83,7 @@ final class RecoveryFaults {
                   FaultType.of(GROUP, "lose-data", LoseData.class)
                       .atOnce()
                       .make(
-                          "erase data directories; the members fail to start until they are replaced",
+                          "erase data directories; a member fails to start while its peers remember it",
                           args -> new LoseData()))
               .apply(act -> etcd(act).recovery().erase(act.nodes(), act::isStopped))
               .drill(LOST_DATA, FaultClass.CRASH),
@@ -90,6 +94,18 @@ final class RecoveryFaults {
                           "delete data directories on purpose (rm -rf /var/lib/etcd)",
                           args -> new EtcdAct.Wipe()))
               .apply(act -> etcd(act).recovery().erase(act.nodes(), act::isStopped)),
+          declared(
+                  FaultType.of(GROUP, "chown", EtcdAct.Chown.class)
+                      .atOnce()
+                      .with(OWNER, EtcdAct.Chown::owner)
+                      .make(
+                          "change the owner of data directories (chown -R)",
+                          args -> new EtcdAct.Chown(args.get(OWNER))))
+              .apply(
+                  act ->
+                      act.nodes()
+                          .forEach(
+                              node -> etcd(act).directories().setOwner(node, act.fault().owner()))),
           declared(
                   FaultType.of(GROUP, "snapshot-save", SaveSnapshot.class)
                       .onNodes(

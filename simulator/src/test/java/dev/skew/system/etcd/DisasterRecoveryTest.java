@@ -39,7 +39,7 @@ class DisasterRecoveryTest {
   void aRestoreThatLosesNothingViolatesNothing() {
     Report report =
         play(
-            CLUSTER,
+            CLUSTER + "consensus: { initialClusterState: existing }\n",
             at(18, "chaos etcd snapshot-save"),
             at(20, "chaos etcd lose-data --nodes role:etcd"),
             at(25, "chaos etcd snapshot-restore"));
@@ -108,9 +108,10 @@ class DisasterRecoveryTest {
       assertThat(shell.type("kubectl logs etcd-2")).contains(id + " has already been bootstrapped");
 
       assertThat(shell.type("etcdctl member remove " + id)).contains("removed");
-      String added = shell.type("etcdctl member add etcd-2 --peer-urls=http://etcd-2:2380");
+      String added =
+          shell.type("ssh etcd-2 sudo systemctl stop etcd", EtcdShell.addMember("etcd-2", ""));
       assertThat(shell.type("etcdctl member list")).containsOnlyOnce("unstarted");
-      String newId = shell.type("sleep 20", list).strip();
+      String newId = shell.type("ssh etcd-2 sudo systemctl start etcd", "sleep 20", list).strip();
 
       assertThat(newId).isNotEqualTo(id);
       assertThat(added).contains(newId + " added");

@@ -46,12 +46,13 @@ class EtcdRepairsTest {
   void aDeadMachineIsReplacedByALearnerThatIsThenPromoted() {
     try (EtcdShell shell = shell(fault("chaos node crash --nodes etcd-2"))) {
       assertThat(shell.type(add("etcd-3"))).contains("unhealthy cluster");
-      shell.run(remove("etcd-2"), "sleep 3", add("etcd-3") + " --learner");
+      shell.run(remove("etcd-2"), "sleep 3", EtcdShell.addMember("etcd-3", "--learner"));
       String promote = "etcdctl member promote " + id(shell, "etcd-3");
       assertThat(shell.type(promote)).contains("in sync with leader");
-      assertThat(shell.type(add("etcd-2") + " --learner")).contains("too many learner members");
+      assertThat(shell.type("etcdctl member add etcd-2 --peer-urls=http://etcd-2:2380 --learner"))
+          .contains("too many learner members");
 
-      shell.run("sleep 15");
+      shell.run(start("etcd-3"), "sleep 15");
       assertThat(shell.type("etcdctl member list | grep etcd-3"))
           .contains(" started")
           .endsWith("true\n");
@@ -67,7 +68,7 @@ class EtcdRepairsTest {
   @Test
   void addingAMemberDoesNotPowerItsMachineOn() {
     try (EtcdShell shell = shell(fault("chaos node crash --nodes etcd-2"))) {
-      shell.run(remove("etcd-2"), "sleep 3", add("etcd-2"), "sleep 30");
+      shell.run(remove("etcd-2"), "sleep 3", "chaos etcd member-add --node etcd-2", "sleep 30");
 
       assertThat(shell.type("etcdctl member list")).containsOnlyOnce("unstarted");
       assertThat(shell.type("chaos etcd force-new-cluster --node etcd-2")).contains("is down");
@@ -90,7 +91,7 @@ class EtcdRepairsTest {
   @Test
   void aMemberThatLostItsDataIsRemovedAndAddedAgain() {
     try (EtcdShell shell = shell(fault("chaos etcd lose-data --nodes etcd-2"))) {
-      shell.run(remove("etcd-2"), "sleep 3", add("etcd-2"));
+      shell.run(wipe("etcd-2"), remove("etcd-2"), "sleep 3", add("etcd-2"), start("etcd-2"));
 
       assertRecovered(shell, 3);
     }
@@ -105,13 +106,17 @@ class EtcdRepairsTest {
       assertThat(shell.type(force)).contains("address already in use");
 
       shell.run(
+          wipe("etcd-1"),
+          wipe("etcd-2"),
           stop("etcd-0"),
           force,
           start("etcd-0"),
           "sleep 5",
           add("etcd-1"),
+          start("etcd-1"),
           "sleep 10",
-          add("etcd-2"));
+          add("etcd-2"),
+          start("etcd-2"));
 
       assertRecovered(shell, 3);
     }
@@ -334,7 +339,7 @@ class EtcdRepairsTest {
   }
 
   private static String add(String node) {
-    return "etcdctl member add %1$s --peer-urls=http://%1$s:2380".formatted(node);
+    return EtcdShell.addMember(node, "");
   }
 
   private static String stop(String node) {

@@ -49,6 +49,12 @@ final class EtcdShell implements AutoCloseable {
     bastion.advanceTo(seconds * SimTime.SECOND);
   }
 
+  /** The line that adds a member, and appends the variables that it prints to the member's file. */
+  static String addMember(String node, String flags) {
+    return "(set -o pipefail; etcdctl member add %1$s --peer-urls=http://%1$s:2380 %2$s | ssh %1$s sudo tee -a /etc/default/etcd)"
+        .formatted(node, flags);
+  }
+
   /** The output and the errors of the last of some lines. */
   String type(String... lines) {
     String text = "";

@@ -30,18 +30,19 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
       return List.of();
     }
     long nowNanos = cluster.hosts().premises().dateNanos(host);
+    String owner = cluster.site().dataOwner(host) == DataOwner.ROOT ? "root" : "etcd";
     List<VirtualFile> files =
         new ArrayList<>(
-            List.of(VirtualFile.directory(DIRECTORY, cluster.startNanos()).withOwner("etcd")));
+            List.of(VirtualFile.directory(DIRECTORY, cluster.startNanos()).withOwner(owner)));
     for (DiskUsage usage : cluster.site().software(host).diskUsage()) {
       String path = DIRECTORY + "/" + usage.path();
       if (path.equals(WAL)) {
-        files.add(VirtualFile.directory(WAL, nowNanos).withOwner("etcd"));
+        files.add(VirtualFile.directory(WAL, nowNanos).withOwner(owner));
       }
       files.add(
           VirtualFile.text(path.equals(WAL) ? SEGMENT : path, nowNanos, () -> "")
               .withSize(usage.bytes())
-              .withOwner("etcd"));
+              .withOwner(owner));
     }
     return files;
   }
@@ -64,9 +65,14 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
     if (path.startsWith(MEMBER + "/")) {
       throw new FileException("Operation not supported (in Skew, remove all of " + MEMBER + ")");
     }
-    return path.equals(DIRECTORY) || path.equals(MEMBER)
-        ? Optional.of(Acts.of("chaos etcd wipe --nodes " + call.host(), "", call.tool() + ": "))
-        : Optional.empty();
+    if (!path.equals(DIRECTORY) && !path.equals(MEMBER)) {
+      return Optional.empty();
+    }
+    String line = "chaos etcd wipe --nodes " + call.host();
+    if (path.equals(DIRECTORY) && cluster.site().hasConfigFiles()) {
+      line += " && chaos etcd chown --owner none --nodes " + call.host();
+    }
+    return Optional.of(Acts.of(line, "", call.tool() + ": "));
   }
 
   private boolean isMember(Call call) {

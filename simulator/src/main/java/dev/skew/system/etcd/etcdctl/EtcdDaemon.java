@@ -72,7 +72,7 @@ record EtcdDaemon(EtcdCluster cluster) implements Tool {
                     0,
                     "etcdserver: forcing restart of member "
                         + MemberId.of(host, cluster.site().software(host).identity().generation())
-                        + "\nskew: etcd has removed all other members and was interrupted; continue with systemctl start etcd")
+                        + "\nskew: etcd has removed all other members and was interrupted; a real one runs until Ctrl-C. Continue with systemctl start etcd")
                 : Turn.fail(1, "etcd: " + outcome.said()));
   }
 }

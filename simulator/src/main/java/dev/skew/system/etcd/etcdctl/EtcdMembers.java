@@ -47,10 +47,12 @@ record EtcdMembers(EtcdClient client) {
           NodeId added = requireSpare(asked, node);
           Supplier<Turn> success = () -> added(asked, added, url);
           boolean isLearner = client.args().has("--learner");
+          String flags =
+              (isLearner ? " --learner" : "")
+                  + (client.cluster().site().hasConfigFiles() ? " --manual" : "");
           return asked.options().raftOnly() && !isLearner
               ? client.perform("chaos raft add-member --node " + added, success)
-              : client.send(
-                  asked, "member-add --node " + added + (isLearner ? " --learner" : ""), success);
+              : client.send(asked, "member-add --node " + added + flags, success);
         });
   }
 

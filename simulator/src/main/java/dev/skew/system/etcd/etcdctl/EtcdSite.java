@@ -18,6 +18,14 @@ public interface EtcdSite {
   /** Whether the members were set up with TLS, so that their URLs start with {@code https}. */
   boolean usesTls();
 
+  /** Whether members start by {@code /etc/default/etcd}. */
+  boolean hasConfigFiles();
+
+  /** Whether a member needs to own its data directory. */
+  boolean checksDataOwner();
+
+  DataOwner dataOwner(NodeId node);
+
   /** The saved databases by name, in order. */
   Map<String, SnapshotFile> snapshots();
 }

@@ -81,13 +81,7 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
       throw CommandError.unsupported(
           "a restore anywhere but on the member itself, with --data-dir=" + DataFiles.DIRECTORY);
     }
-    if (!client.cluster().site().software(host).isEmpty()) {
-      throw new CommandError(
-          1,
-          "data-dir "
-              + Fields.quoted(directory)
-              + (client.minor() < 5 ? " exists" : " not empty or could not be read"));
-    }
+    requireWritable(host, directory);
     List<String> nodes = members.stream().map(this::node).distinct().toList();
     if (!name.equals(host.name())) {
       throw CommandError.unsupported("restoring another member than this one; use --name " + host);
@@ -95,7 +89,30 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
     String command =
         "chaos etcd snapshot-restore --offline --nodes %s --members %s --file %s --bump-revision %d"
             .formatted(host, nodes.stream().sorted().collect(joining(",")), open("open"), bump());
-    return client.perform(command, () -> Turn.fail(0, restored()));
+    Turn done = Turn.fail(0, restored());
+    boolean leavesItToRoot = client.cluster().site().checksDataOwner() && client.call().isRoot();
+    return client.perform(
+        command,
+        () -> leavesItToRoot ? Chown.change(host, DataOwner.ROOT).andThen(changed -> done) : done);
+  }
+
+  /** Before 3.5, even an empty directory is in the way. */
+  private void requireWritable(NodeId host, String directory) {
+    EtcdSite site = client.cluster().site();
+    DataOwner owner = site.dataOwner(host);
+    boolean isInTheWay = site.hasConfigFiles() && client.minor() < 5 && owner != DataOwner.NONE;
+    if (isInTheWay || !site.software(host).isEmpty()) {
+      throw new CommandError(
+          1,
+          "data-dir "
+              + Fields.quoted(directory)
+              + (client.minor() < 5 ? " exists" : " not empty or could not be read"));
+    }
+    if (site.checksDataOwner()
+        && !client.call().isRoot()
+        && !client.call().environment().user().equals(owner.label())) {
+      throw new CommandError(1, "mkdir " + directory + ": permission denied");
+    }
   }
 
   /** The entries of {@code --initial-cluster}, which must agree with the member's own flags. */

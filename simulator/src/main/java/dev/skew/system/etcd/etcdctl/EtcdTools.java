@@ -20,7 +20,8 @@ public final class EtcdTools {
           etcdctl member list
           etcdctl member remove MEMBER_ID
           etcdctl member add NAME --peer-urls=http://NAME:2380 [--learner]
-              a spare or removed node; it joins when it starts with an empty data directory
+              a spare or removed node; append the printed variables to its /etc/default/etcd,
+              and start it with an empty data directory
           etcdctl member promote MEMBER_ID
           etcdctl member update MEMBER_ID --peer-urls=URL
           etcdctl move-leader MEMBER_ID
@@ -51,7 +52,8 @@ public final class EtcdTools {
           etcdutl snapshot restore FILE --data-dir=/var/lib/etcd --name=NODE
               --initial-advertise-peer-urls=http://NODE:2380 --initial-cluster=NODE=http://NODE:2380,...
               [--bump-revision=N --mark-compacted]     make watchers start over
-          Restore on each member, after stopping etcd and removing /var/lib/etcd. Then start them.
+          Restore on each member, after stopping etcd and removing /var/lib/etcd.
+          Then run chown -R etcd:etcd /var/lib/etcd, and start them.
           Before etcd 3.5, these are commands of etcdctl.
           """,
               ROLE,
@@ -61,10 +63,17 @@ public final class EtcdTools {
               "make a stopped member a cluster of its own",
               """
           etcd --force-new-cluster --data-dir=/var/lib/etcd    then systemctl start etcd
+              the usual way is ETCD_FORCE_NEW_CLUSTER=true in /etc/default/etcd, for one start
           etcd --version
           """,
               ROLE,
               session -> new EtcdDaemon(new EtcdCluster(session.hosts()))),
+          new ToolSpec(
+              "chown",
+              "change the owner of an etcd member's data directory",
+              "chown -R etcd:etcd /var/lib/etcd\n",
+              ROLE,
+              session -> new Chown(new EtcdCluster(session.hosts()))),
           new ToolSpec(
               "openssl",
               "show the dates of a certificate",

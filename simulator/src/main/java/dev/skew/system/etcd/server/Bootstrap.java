@@ -33,6 +33,11 @@ public final class Bootstrap {
     return startingAt(peer.identity(), 0, nothing);
   }
 
+  /** An empty directory and {@code --initial-cluster-state new}: a cluster without keys. */
+  public static RaftWal.Backup empty(List<NodeId> voters, Identity identity) {
+    return startingAt(identity, 1, initial(voters, 0).snapshot());
+  }
+
   /** {@code snapshot restore}: the saved database under a new log and new members. */
   public static RaftWal.Backup restored(
       EtcdImage saved, List<NodeId> voters, long bumpRevision, Identity identity) {

@@ -1,6 +1,7 @@
 package dev.skew.system.etcd.server;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.world.node.ConfigFile;
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.NodeProcess;
@@ -27,6 +28,7 @@ public final class EtcdSoftware implements ServerSoftware {
   private Certificates certificates = Certificates.none();
   private EtcdSettings settings;
   private Function<NodeId, Optional<String>> startup = node -> Optional.empty();
+  private List<ConfigFile> configFiles = List.of();
   private boolean isErased;
 
   /**
@@ -56,8 +58,21 @@ public final class EtcdSoftware implements ServerSoftware {
     return settings;
   }
 
-  public void configure(ServerOptions options) {
-    settings = settings.withOptions(options);
+  public void configure(long quotaBytes, long autoCompactionNanos) {
+    ServerOptions old = settings.options();
+    settings =
+        settings.withOptions(
+            new ServerOptions(
+                old.raftOnly(), old.version(), quotaBytes, autoCompactionNanos, old.isDetailed()));
+  }
+
+  public void useConfigFile(ConfigFile file) {
+    configFiles = List.of(file);
+  }
+
+  @Override
+  public List<ConfigFile> configFiles() {
+    return configFiles;
   }
 
   public void useCertificates(Certificates ofCluster) {

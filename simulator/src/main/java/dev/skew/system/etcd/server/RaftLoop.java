@@ -129,9 +129,15 @@ final class RaftLoop {
         server.onRemoved();
       }
     } else if (effect instanceof RaftEffect.Panic panic) {
-      server.panic(panic.reason());
+      server.panic(server.options().isDetailed() ? inEtcdsWords(panic.reason()) : panic.reason());
     }
     return !server.hasEnded();
+  }
+
+  private static String inEtcdsWords(String panic) {
+    return panic.replaceFirst(
+        "commit index (\\d+) is beyond the last index (\\d+)",
+        "tocommit($1) is out of range [lastIndex($2)]. Was the raft log corrupted, truncated, or lost?");
   }
 
   /** A copied log can hold the removal of an earlier member of the same name. */
