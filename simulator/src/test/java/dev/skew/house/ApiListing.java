@@ -51,6 +51,54 @@ final class ApiListing {
           "rehearse.simulation.Simulation",
           "rehearse.simulation.SimulationRunner");
 
+  /** The types that docs/extending.md names or its example imports. */
+  private static final List<String> OF_EXTENSIONS =
+      List.of(
+          "kernel.SimTime",
+          "kernel.TraceEvent",
+          "kernel.TraceFields",
+          "observe.exporter.MachineClock",
+          "observe.telemetry.Exporter",
+          "observe.telemetry.Labels",
+          "observe.telemetry.Metric",
+          "rehearse.meter.HealthCheck",
+          "rehearse.meter.Meter",
+          "rehearse.meter.MeterContext",
+          "rehearse.scenario.Measure",
+          "rehearse.scenario.MeasureType",
+          "rehearse.scenario.ObjectShape",
+          "rehearse.scenario.Scalars",
+          "rehearse.scenario.Section",
+          "rehearse.scenario.Shape",
+          "rehearse.scenario.Topology",
+          "rehearse.scenario.WorkloadTarget",
+          "rehearse.shell.Acts",
+          "rehearse.shell.Call",
+          "rehearse.shell.FileSource",
+          "rehearse.shell.Hosts",
+          "rehearse.shell.Options",
+          "rehearse.shell.ToolSpec",
+          "rehearse.shell.Turn",
+          "rehearse.simulation.Cluster",
+          "rehearse.simulation.Deployment",
+          "rehearse.system.SimulatedSystem",
+          "world.fault.Fault",
+          "world.fault.spi.ActiveFault",
+          "world.fault.spi.FaultClass",
+          "world.fault.spi.FaultProvider",
+          "world.fault.spi.FaultType",
+          "world.fault.spi.SearchEntry",
+          "world.kv.ClientRequest",
+          "world.kv.ClientResponse",
+          "world.kv.Outcome",
+          "world.network.Channel",
+          "world.network.WireMessage",
+          "world.node.NodeContext",
+          "world.node.NodeProcess",
+          "world.node.ServerSoftware",
+          "world.node.WalDisk",
+          "world.topology.NodeId");
+
   private static final Set<String> OF_OBJECT = new ApiType(Object.class).members().keySet();
 
   private ApiListing() {}
@@ -86,6 +134,7 @@ final class ApiListing {
 
   private static List<String> rootNames(Path classes) throws IOException {
     List<String> names = new ArrayList<>(TYPES);
+    names.addAll(OF_EXTENSIONS);
     for (String name : PACKAGES) {
       try (Stream<Path> files = Files.list(classes.resolve((ROOT + name).replace('.', '/')))) {
         files

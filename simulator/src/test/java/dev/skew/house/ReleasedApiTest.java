@@ -20,10 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A program compiled against the offered Java API of a release keeps working unchanged.
  *
- * <p>To add a release, fill {@code releases/COMMIT/api} with that release on the class path: write
- * {@code signatures.txt} with {@link ApiListing}, compile {@code UserProgram.java} with {@code
- * javac --release 17} into {@code program.jar}, and save the output of {@code java UserProgram
- * scenario.yaml} as {@code output.txt}.
+ * <p>To add a release, write {@code releases/COMMIT/api/signatures.txt} with {@link ApiListing}. A
+ * release can also have a {@code UserProgram.java}, compiled against it into {@code program.jar},
+ * with the output of {@code java UserProgram scenario.yaml} in {@code output.txt}.
  */
 class ReleasedApiTest {
 
@@ -31,6 +30,10 @@ class ReleasedApiTest {
     try (Stream<Path> releases = Files.list(Path.of("src/test/resources/releases"))) {
       return releases.filter(Files::isDirectory).map(each -> each.resolve("api")).sorted().toList();
     }
+  }
+
+  static Stream<Path> programs() throws IOException {
+    return releases().stream().filter(api -> Files.exists(api.resolve("program.jar")));
   }
 
   @ParameterizedTest
@@ -43,13 +46,13 @@ class ReleasedApiTest {
   }
 
   @ParameterizedTest
-  @MethodSource("releases")
+  @MethodSource("programs")
   void aProgramCompiledAgainstTheReleasePrintsTheSame(Path api) throws Exception {
     assertPrintsTheReleasedOutput(api, api.resolve("program.jar"));
   }
 
   @ParameterizedTest
-  @MethodSource("releases")
+  @MethodSource("programs")
   void itsSourceStillCompilesAndPrintsTheSame(Path api, @TempDir Path classes) throws Exception {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     String[] arguments = {

@@ -1,0 +1,76 @@
+package dev.skew.house;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.Main;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * An extension compiled against a release keeps loading and running. {@code lock.jar} is the
+ * example of docs/extending.md as of f93305c2, and the expected output is that of this release.
+ */
+class ReleasedExtensionTest {
+
+  private static final Path API = Path.of("src/test/resources/releases/f93305c2/api");
+  private static final String SCENARIO = API.resolve("stuck-locks.yaml").toString();
+
+  @Test
+  void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(@TempDir Path folder) throws Exception {
+    assertThat(skew(folder, "run", SCENARIO, "--seed=1", "--model=2", "--format=json"))
+        .contains("\"verdict\":\"passed\"", "\"traceHash\":\"8fc93bf9dfb9ac20\"");
+  }
+
+  @Test
+  void checkKnowsItsSectionAndItsMetric(@TempDir Path folder) throws Exception {
+    assertThat(skew(folder, "check", SCENARIO, API.resolve("lock-rules.yml").toString()))
+        .contains("stuck-locks.yaml: ok", "1 of 1 alert can be exercised");
+  }
+
+  @Test
+  void itsToolExporterAndFaultWorkUnderTheDefaultModel(@TempDir Path folder) throws Exception {
+    String script =
+        """
+        ssh lock-0 lockctl | wc -l
+        curl -s lock-0:7400/metrics | grep ^lock_leases
+        chaos clear > /dev/null
+        sleep 5
+        ssh lock-0 lockctl | wc -l
+        """;
+
+    String output =
+        skew(folder, "shell", "--scenario", SCENARIO, "--seed=1", "--at=100s", "-c", script);
+
+    assertThat(output.lines()).containsExactly("20", "lock_leases 20", "3");
+  }
+
+  /** A JVM finds its systems once, so the extension needs a JVM of its own. */
+  private static String skew(Path folder, String... arguments) throws Exception {
+    String classPath =
+        System.getProperty("java.class.path") + File.pathSeparator + API.resolve("lock.jar");
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    Collections.addAll(command, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    Collections.addAll(command, "-cp", classPath, Main.class.getName());
+    Collections.addAll(command, arguments);
+    Path out = folder.resolve("out");
+    Path err = folder.resolve("err");
+    Process child =
+        new ProcessBuilder(command)
+            .redirectOutput(out.toFile())
+            .redirectError(err.toFile())
+            .start();
+    try {
+      assertThat(child.waitFor()).as(Files.readString(out) + Files.readString(err)).isZero();
+      return Files.readString(out);
+    } finally {
+      child.destroy();
+    }
+  }
+}
