@@ -36,6 +36,12 @@ public record ReplicationSettings(
    * @param connectionLifetime the age at which a client's pool closes a connection
    * @param purgeFreesSpace whether deleted binary log files stop counting toward the disk capacity
    * @param legacyMetricNames whether MySQL 8.4 also exports replica status under the names of 8.0
+   * @param heartbeatInterval between writes to the heartbeat table; zero for none
+   * @param managedConfiguration whether {@code read_only} survives a restart without {@code SET
+   *     PERSIST}, and a channel always has its credentials and position
+   * @param legacyProtocol whether connections have no handshake, attempts to connect are not
+   *     counted, and errors have short texts
+   * @param semiSync whether the replica set starts semisynchronous
    */
   public record Server(
       int maxConnections,
@@ -45,12 +51,47 @@ public record ReplicationSettings(
       Duration longQueryTime,
       long bufferPoolBytes,
       boolean purgeFreesSpace,
-      boolean legacyMetricNames) {
+      boolean legacyMetricNames,
+      Duration heartbeatInterval,
+      boolean managedConfiguration,
+      boolean legacyProtocol,
+      boolean semiSync,
+      Duration semiSyncTimeout) {
 
-    public static final Server DEFAULT = defaults(151, true, false);
+    public static final Server DEFAULT = defaults(151, true, false, Duration.ofSeconds(1), false);
+
+    /** A server with the default heartbeat, configuration and protocol. */
+    public Server(
+        int maxConnections,
+        Duration connectionLifetime,
+        Duration waitTimeout,
+        Duration lockWaitTimeout,
+        Duration longQueryTime,
+        long bufferPoolBytes,
+        boolean purgeFreesSpace,
+        boolean legacyMetricNames) {
+      this(
+          maxConnections,
+          connectionLifetime,
+          waitTimeout,
+          lockWaitTimeout,
+          longQueryTime,
+          bufferPoolBytes,
+          purgeFreesSpace,
+          legacyMetricNames,
+          DEFAULT.heartbeatInterval,
+          DEFAULT.managedConfiguration,
+          DEFAULT.legacyProtocol,
+          DEFAULT.semiSync,
+          DEFAULT.semiSyncTimeout);
+    }
 
     private static Server defaults(
-        int maxConnections, boolean purgeFreesSpace, boolean legacyMetricNames) {
+        int maxConnections,
+        boolean purgeFreesSpace,
+        boolean legacyMetricNames,
+        Duration heartbeatInterval,
+        boolean isLegacy) {
       return new Server(
           maxConnections,
           Duration.ofMinutes(1),
@@ -59,17 +100,24 @@ public record ReplicationSettings(
           Duration.ofSeconds(10),
           128L << 20,
           purgeFreesSpace,
-          legacyMetricNames);
+          legacyMetricNames,
+          heartbeatInterval,
+          isLegacy,
+          isLegacy,
+          false,
+          Duration.ofSeconds(10));
     }
   }
 
   public static final ReplicationSettings DEFAULT = defaults(Server.DEFAULT);
 
   /** The defaults of model 1, which is frozen. */
-  static final ReplicationSettings MODEL_1 = defaults(Server.defaults(0, false, true));
+  static final ReplicationSettings MODEL_1 =
+      defaults(Server.defaults(0, false, true, Duration.ZERO, true));
 
   /** The defaults of model 2, which is frozen. */
-  static final ReplicationSettings MODEL_2 = defaults(Server.defaults(151, true, false));
+  static final ReplicationSettings MODEL_2 =
+      defaults(Server.defaults(151, true, false, Duration.ZERO, true));
 
   /** Settings with the default server configuration. */
   public ReplicationSettings(

@@ -3,8 +3,10 @@ package dev.skew.system.mysql;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.mysql.ServerFault.ConnectionLeak;
 import dev.skew.system.mysql.ServerFault.LongTransaction;
+import dev.skew.system.mysql.ServerFault.MetadataLock;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.node.MachineChanged;
+import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -22,9 +24,8 @@ final class CauseWatch {
     this.cluster = cluster;
     cluster
         .trace()
-        .on(
-            ReplicaEvent.TransactionEnded.class,
-            (at, event) -> release(LongTransaction.class, event.node()));
+        .on(ReplicaEvent.TransactionEnded.class, (at, event) -> onTransactionEnded(event.node()));
+    cluster.trace().on(ReplicaEvent.AlterEnded.class, (at, event) -> onAlterEnded(event));
     cluster.trace().on(ReplicaEvent.LeakEnded.class, (at, event) -> onLeakEnded(event.node()));
     cluster.trace().on(MachineChanged.class, (at, event) -> onMachineChanged(event.node()));
   }
@@ -41,7 +42,21 @@ final class CauseWatch {
   /** A transaction dies with its server. A leaking client outlives it. */
   private void onMachineChanged(NodeId node) {
     if (!cluster.isUp(node)) {
-      release(LongTransaction.class, node);
+      onTransactionEnded(node);
+    }
+  }
+
+  private void onTransactionEnded(NodeId node) {
+    release(LongTransaction.class, node);
+    release(MetadataLock.class, node);
+  }
+
+  /** Once no {@code ALTER TABLE} waits, the open transaction blocks nothing. */
+  private void onAlterEnded(ReplicaEvent.AlterEnded event) {
+    MysqlNode server = ((MysqlSoftware) cluster.software(event.node())).node();
+    if (event.error().code() != 0
+        && server.view(cluster.queue().nowNanos()).metadataWaits().isEmpty()) {
+      release(MetadataLock.class, event.node());
     }
   }
 

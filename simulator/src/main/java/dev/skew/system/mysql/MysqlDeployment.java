@@ -40,6 +40,11 @@ final class MysqlDeployment extends Deployment {
     servers.listenTo(cluster.trace());
     causes = new CauseWatch(cluster);
     cluster.trace().on(MachineChanged.class, (atNanos, event) -> joinIfSpare(event.node()));
+    long heartbeatNanos =
+        cluster.scenario().machinery().replication().server().heartbeatInterval().toNanos();
+    if (heartbeatNanos > 0 && !members().isEmpty()) {
+      new HeartbeatWriter(cluster, servers, heartbeatNanos).schedule();
+    }
   }
 
   /** A spare belongs to the replica set once its server runs. A listener cannot act directly. */
@@ -100,7 +105,11 @@ final class MysqlDeployment extends Deployment {
             server.connectionLifetime().toNanos(),
             server.waitTimeout().toNanos(),
             server.lockWaitTimeout().toNanos(),
-            server.longQueryTime().toNanos()));
+            server.longQueryTime().toNanos(),
+            server.managedConfiguration(),
+            server.legacyProtocol(),
+            server.semiSync(),
+            server.semiSyncTimeout().toNanos()));
   }
 
   @Override

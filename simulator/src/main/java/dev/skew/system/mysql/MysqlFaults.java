@@ -2,6 +2,7 @@ package dev.skew.system.mysql;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.fault.NodeSelector;
@@ -156,7 +157,7 @@ final class MysqlFaults {
               .atOnce()
               .with(OFF, fault -> !fault.on())
               .make(
-                  "fence servers by making them read-only (super_read_only)",
+                  "fence servers by making them read-only (SET PERSIST super_read_only)",
                   args -> new ReadOnly(!args.get(OFF)))
               .select(MysqlFaults::select)
               .refuse(act -> refuse(act, node -> Optional.empty()))
@@ -198,8 +199,7 @@ final class MysqlFaults {
   /**
    * Selects among the replicas, unless servers are named. A run starts with the first as primary.
    */
-  private static List<NodeId> select(
-      ReplicationFault fault, NodeSelector selector, Choices choices) {
+  static List<NodeId> select(Fault fault, NodeSelector selector, Choices choices) {
     if (selector.amount() instanceof Named) {
       return choices.ofRole(
           MysqlSystem.ROLE, selector, MysqlReason.NO_MYSQL, MysqlReason.CANNOT_REPLICATE);

@@ -25,7 +25,9 @@ enum MysqlReason implements ReasonCode {
   TRANSACTIONS_PURGED("{0} lacks transactions that {1} has purged; add it with --recovery clone"),
   NO_CONNECTION_LIMIT("{0} has no connection limit; set replication.server.maxConnections"),
   ACCOUNT_LOCKED("the account {0} is locked on {1}; unlock it first"),
-  TRANSACTION_ALREADY_OPEN("{0} already has a long transaction");
+  TRANSACTION_ALREADY_OPEN("{0} already has a long transaction"),
+  ROW_EXISTS("{0} already has a row with the key {1}; choose another --key"),
+  NO_SUCH_ROW("{0} has no such row; choose another --key, or inject the fault later");
 
   private final String template;
 

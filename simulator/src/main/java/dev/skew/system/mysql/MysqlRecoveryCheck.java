@@ -29,6 +29,9 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
   /** The replica's error that wraps error 1236 of its source. */
   private static final int SOURCE_FATAL_ERROR = 13114;
 
+  /** The errors of a receiver that retries in vain, because of its own credentials. */
+  private static final List<Integer> LOGIN_ERRORS = List.of(1045, 2061);
+
   private final ReplicationObservation servers;
   private final Cluster cluster;
   private final long configuredDelaySeconds;
@@ -71,10 +74,15 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
         problems.add(
             Problem.server(member, "never purges its binary logs").causedBy(FaultClass.DISK));
       }
+      if (!view.metadataWaits().isEmpty()) {
+        problems.add(Problem.state(member.name() + " has statements that wait for a metadata lock"));
+      }
       if (!member.equals(servers.primary())) {
         trouble(node, atNanos).ifPresent(text -> problems.add(replicaProblem(node, text, atNanos)));
       } else if (node.isReadOnly()) {
         problems.add(Problem.measure("the primary, " + member.name() + ", is read-only"));
+      } else if (view.settings().server().semiSync() && !view.semiSync().isSourceOn()) {
+        problems.add(Problem.state("semisynchronous replication is off on " + member.name()));
       }
     }
     return problems;
@@ -90,6 +98,7 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
         (status.ioRunning() == ReplicaStatus.IoState.CONNECTING
                 || (status.ioRunning() == ReplicaStatus.IoState.YES && isSourceDown))
             && status.sqlRunning()
+            && !LOGIN_ERRORS.contains(status.lastIoError().code())
             && servers.initialMembers().contains(node) // a spare still needs its data
             && !servers.isDiverged(replica);
     return isWaiting ? Problem.state(node.name() + " " + text) : Problem.server(node, text);
@@ -102,6 +111,10 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
     }
     if (!replica.isReadOnly()) {
       return Optional.of("accepts writes, but the primary is " + servers.primary().name());
+    }
+    ServerView view = replica.view(atNanos);
+    if (!view.restartsReadOnly(view.configured())) {
+      return Optional.of("would accept writes after a restart: read_only is not persisted");
     }
     if (!replica.isMember() || status.source() == null) {
       return Optional.of("has no replication source");

@@ -19,14 +19,29 @@ import dev.skew.world.replica.ReplicaStatus;
 import dev.skew.world.replica.ReplicaTimer;
 import dev.skew.world.replica.ServerOrder;
 import dev.skew.world.topology.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** A MySQL server at work: carries out what its {@link MysqlNode} asks for. */
 final class MysqlServer implements NodeProcess {
 
+  private static final long STREAM_RETRY_NANOS = SimTime.SECOND / 4;
+  private static final long STREAM_PATIENCE_NANOS = 15 * SimTime.SECOND;
+
+  /** A replica's request for the binary log, and when it first arrived. */
+  private record DumpAttempt(NodeId replica, ReplicaMessage.DumpRequest request, long atNanos) {}
+
   private final NodeContext context;
   private final MysqlNode node;
   private final WalDisk<Long> disk;
+
+  /** The latest request of each replica, and those that are about to be answered again. */
+  private final Map<NodeId, DumpAttempt> attempts = new HashMap<>(); // never iterated
+
+  private final Set<DumpAttempt> repeated = new HashSet<>(); // never iterated
 
   private final ServerConfig config;
   private final long leakIntervalNanos;
@@ -82,6 +97,11 @@ final class MysqlServer implements NodeProcess {
     if (message instanceof ReplicaMessage.CloneData copy && !disk.hasRoomFor(copy.sizeBytes())) {
       context.trace(new ReplicaEvent.CopyRefused(node.self(), from));
     } else if (message instanceof ReplicaMessage replicaMessage) {
+      if (message instanceof ReplicaMessage.DumpRequest request) {
+        attempts.put(from, new DumpAttempt(from, request, context.nowNanos()));
+      } else if (message instanceof ReplicaMessage.DumpClosed) {
+        attempts.remove(from);
+      }
       step(new ReplicaInput.Received(from, replicaMessage));
     } else if (message instanceof ClientRequest request) {
       step(new ReplicaInput.Asked(from, request));
@@ -103,6 +123,11 @@ final class MysqlServer implements NodeProcess {
   public void onTimer(Object token) {
     if (token instanceof ReplicaTimer timer) {
       step(new ReplicaInput.TimerFired(timer));
+    } else if (token instanceof DumpAttempt attempt) {
+      repeated.remove(attempt);
+      if (attempt.equals(attempts.get(attempt.replica()))) {
+        step(new ReplicaInput.Received(attempt.replica(), attempt.request()));
+      }
     }
   }
 
@@ -117,6 +142,26 @@ final class MysqlServer implements NodeProcess {
   public void onDisconnect(NodeId peer, Channel channel) {
     if (channel == Channel.REPLICATION) {
       step(new ReplicaInput.Disconnected(peer));
+    } else if (channel == Channel.CLIENT_REQUEST) {
+      step(new ReplicaInput.Unreachable(peer));
+    }
+  }
+
+  /**
+   * The network dials the stream of a log on its own, and so can be a moment later than the request
+   * that MySQL sends on the same connection. The request is then answered again.
+   */
+  @Override
+  public void onUnreachable(NodeId peer, Channel channel) {
+    if (channel == Channel.CLIENT_REQUEST) {
+      step(new ReplicaInput.Unreachable(peer));
+    } else if (channel == Channel.REPLICATION && !config.settings().legacyProtocol()) {
+      DumpAttempt attempt = attempts.get(peer);
+      if (attempt != null
+          && context.nowNanos() - attempt.atNanos() < STREAM_PATIENCE_NANOS
+          && repeated.add(attempt)) {
+        context.setTimer(STREAM_RETRY_NANOS, attempt);
+      }
     }
   }
 

@@ -23,9 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A MySQL primary with asynchronous replicas. */
+/** A MySQL primary with asynchronous or semisynchronous replicas. */
 public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
 
   static final String ROLE = "mysql";
@@ -82,34 +83,39 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
 
   @Override
   public List<FaultType<?>> faults() {
-    return Stream.of(MysqlFaults.ALL, ServerFaults.ALL, SourceFaults.ALL)
+    return Stream.of(
+            MysqlFaults.ALL,
+            ServerFaults.ALL,
+            SourceFaults.ALL,
+            ConfigFaults.OTHERS,
+            DataFaults.ALL)
         .flatMap(List::stream)
         .toList();
   }
 
   @Override
   public Map<String, List<String>> events() {
-    return Map.of(
-        "replication-source-reset",
-        List.of("node"),
-        "clone-failed",
-        List.of("node", "donor"),
-        "connections-exhausted",
-        List.of("node", "limit"),
-        "connection-killed",
-        List.of("node", "thread", "user", "host"),
-        "connection-leak-ended",
-        List.of("node"),
-        "long-transaction-began",
-        List.of("node", "thread"),
-        "long-transaction-ended",
-        List.of("node", "rollback"),
-        "lock-wait-timed-out",
-        List.of("node", "thread", "key"),
-        "variable-set",
-        List.of("node", "variable", "value"),
-        "account-lock-set",
-        List.of("node", "user", "locked"));
+    return Stream.of(
+            "replication-source-reset node",
+            "clone-failed node donor",
+            "connections-exhausted node limit",
+            "connection-killed node thread user host",
+            "connection-leak-ended node",
+            "long-transaction-began node thread",
+            "long-transaction-ended node rollback",
+            "lock-wait-timed-out node thread key",
+            "variable-set node variable value",
+            "variable-persisted node variable value",
+            "account-lock-set node user locked",
+            "replica-connect-failed node source code",
+            "replica-worker-failed node code",
+            "semi-sync-switched node on",
+            "alter-table-ended node code",
+            "admin-transaction-committed node gtid",
+            "data-edited node",
+            "plugin-set node plugin installed")
+        .map(line -> List.of(line.split(" ", -1)))
+        .collect(Collectors.toMap(words -> words.get(0), words -> words.subList(1, words.size())));
   }
 
   /** The names of MySQL 8.4, which the reference cluster does not run. */

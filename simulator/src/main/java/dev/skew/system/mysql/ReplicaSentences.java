@@ -58,11 +58,25 @@ final class ReplicaSentences {
       return note(node + " refuses connections: all " + exhausted.limit() + " are in use");
     }
     if (event instanceof ReplicaEvent.TransactionBegan began) {
-      return note(node + ": thread " + began.thread() + " holds row locks in an idle transaction");
+      String locks = began.locksRows() ? "row locks" : "a metadata lock";
+      return note(
+          node + ": thread " + began.thread() + " holds " + locks + " in an idle transaction");
     }
     if (event instanceof ReplicaEvent.TransactionEnded ended) {
       return note(
           node + ": the idle transaction " + (ended.isRolledBack() ? "was rolled back" : "ended"));
+    }
+    if (event instanceof ReplicaEvent.AlterEnded ended) {
+      int code = ended.error().code();
+      return note(
+          node + ": ALTER TABLE " + (code == 0 ? "completed" : "failed with error " + code));
+    }
+    if (event instanceof ReplicaEvent.SemiSyncSwitched switched) {
+      return note(
+          node
+              + (switched.isOn()
+                  ? " replicates semisynchronously again"
+                  : " got no acknowledgment in time and replicates asynchronously"));
     }
     return Optional.empty();
   }

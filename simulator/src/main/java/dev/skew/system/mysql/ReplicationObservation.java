@@ -59,6 +59,12 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
 
   private int compactAtSize = COMPACTION_STEP;
 
+  /** The heartbeats and administrators' commits since the last compaction. */
+  private int otherCommits;
+
+  /** Whether rows can differ without an errant transaction, which takes longer to check. */
+  private boolean isEdited;
+
   /** Who was removed, or was the primary and made way by force: nobody waits for them. */
   private final Set<NodeId> invalidated = new HashSet<>(); // never iterated
 
@@ -218,7 +224,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
   /** Transactions that a server has and the primary lacks. */
   long errant(MysqlNode node) {
     MysqlNode source = node(primary);
-    return source == null ? 0 : node.executed().countOutside(source.executed());
+    return source == null ? 0 : node.executed().countOutside(source.synced());
   }
 
   /** Whether a server has what the primary lacks, or other rows after the same transactions. */
@@ -227,15 +233,26 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     if (source == null) {
       return false;
     }
-    GtidSet executed = source.executed();
-    return errant(node) > 0
-        || (node.executed().equals(executed) && !node.rows().equals(source.rows()));
+    if (errant(node) > 0) {
+      return true;
+    }
+    return isEdited
+        ? source.differsFrom(node)
+        : node.executed().equals(source.executed()) && !node.rows().equals(source.rows());
   }
 
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
     if (event instanceof ReplicaEvent.Committed committed) {
-      onCommit(committed.gtid(), atNanos);
+      number(committed.gtid());
+      commits.add(new Commit(committed.gtid(), atNanos));
+    } else if (event instanceof ReplicaEvent.AdminCommitted committed) {
+      otherCommits++;
+      if (committed.gtid().server().equals(committed.node().name())) {
+        number(committed.gtid());
+      }
+    } else if (event instanceof ReplicaEvent.DataEdited) {
+      isEdited = true;
     } else if (event instanceof ReplicaEvent.Promoted promoted) {
       if (promoted.isForced()) {
         invalidated.add(primary);
@@ -258,18 +275,17 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     }
   }
 
-  private void onCommit(Gtid gtid, long atNanos) {
+  private void number(Gtid gtid) {
     if (gtid.number() > numbered.getOrDefault(gtid.server(), 0L)) {
       numbered.put(gtid.server(), gtid.number());
     } else {
       supersede(gtid);
     }
-    commits.add(new Commit(gtid, atNanos));
   }
 
   /** Whether enough was committed since the last compaction to pay for another. */
   boolean isCompactionDue() {
-    return commits.size() >= compactAtSize;
+    return commits.size() + otherCommits >= compactAtSize;
   }
 
   /**
@@ -298,6 +314,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
     }
     commits.subList(kept, commits.size()).clear();
     members.forEach(member -> executedUpTo.computeIfPresent(member, (node, at) -> movedTo[at]));
+    otherCommits = 0;
     compactAtSize = kept + Math.max(COMPACTION_STEP, kept / 8);
   }
 

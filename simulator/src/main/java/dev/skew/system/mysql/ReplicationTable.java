@@ -71,6 +71,33 @@ final class ReplicationTable {
               Scalars.BOOLEAN,
               Server::legacyMetricNames,
               "Also export the 8.0 names of replica status on 8.4 and later; true in model 1.")
+          .field(
+              "heartbeatInterval",
+              Scalars.duration(Duration.ZERO, Duration.ofHours(1)),
+              Server::heartbeatInterval,
+              "Interval of the primary's writes to the heartbeat table; 0s to derive the row"
+                  + " without writing it, as in models 1 and 2.")
+          .field(
+              "managedConfiguration",
+              Scalars.BOOLEAN,
+              Server::managedConfiguration,
+              "Keep read_only over restarts, and give every channel its credentials and position;"
+                  + " true in models 1 and 2.")
+          .field(
+              "legacyProtocol",
+              Scalars.BOOLEAN,
+              Server::legacyProtocol,
+              "Connect without a handshake, and use short error texts; true in models 1 and 2.")
+          .field(
+              "semiSync",
+              Scalars.BOOLEAN,
+              Server::semiSync,
+              "Start with semisynchronous replication enabled.")
+          .field(
+              "semiSyncTimeout",
+              Scalars.duration(Duration.ZERO, Duration.ofDays(49)),
+              Server::semiSyncTimeout,
+              "Longest wait for a replica's acknowledgment (rpl_semi_sync_source_timeout).")
           .makeRecord();
 
   static final ObjectShape<ReplicationSettings> REPLICATION =

@@ -2,8 +2,14 @@ package dev.skew.system.mysql;
 
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.replica.AdminStatement;
+import dev.skew.world.replica.AdminStatement.Verb;
+import dev.skew.world.replica.Gtid;
+import dev.skew.world.replica.Plugin;
+import dev.skew.world.replica.ServerOrder.Scope;
 import dev.skew.world.replica.ServerVariable;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Faults of one MySQL server, and the administrative statements that deal with them. */
 sealed interface ServerFault extends Fault {
@@ -53,7 +59,7 @@ sealed interface ServerFault extends Fault {
 
   record LockAccount(String user, boolean isLocked) implements Statement {}
 
-  record SetGlobal(ServerVariable variable, int value) implements Statement {
+  record SetGlobal(ServerVariable variable, int value, Scope scope) implements Statement {
 
     public SetGlobal {
       if (value < variable.min() || value > variable.max()) {
@@ -88,7 +94,19 @@ sealed interface ServerFault extends Fault {
    */
   record PurgeBinlogs(String before, Duration minAge) implements Statement {}
 
-  record ChangeSource(String source) implements Statement {}
+  /**
+   * Changes the options of the replication channel.
+   *
+   * @param source empty to keep it
+   */
+  record ChangeSource(String source, ChannelOptions options) implements Statement {
+
+    public ChangeSource {
+      if (source.isEmpty() && options.isEmpty()) {
+        throw new IllegalArgumentException("specify --source or another option to change");
+      }
+    }
+  }
 
   record ChangeDelay(Duration delay) implements Statement {}
 
@@ -104,4 +122,36 @@ sealed interface ServerFault extends Fault {
   record AllowDonors(String donors) implements Statement {}
 
   record CloneInstance(String donor) implements Statement {}
+
+  record ResetPersist(Optional<ServerVariable> variable) implements Statement {}
+
+  record InstallPlugin(Plugin plugin, boolean isInstalled) implements Statement {}
+
+  record MetadataLock() implements ServerFault {}
+
+  /**
+   * A write on a replica.
+   *
+   * @param key empty for that of the first row
+   */
+  record ErrantWrite(Verb verb, String key, String value, boolean isLogged)
+      implements ServerFault {}
+
+  record Write(Verb verb, String key, String value, boolean isLogged) implements Statement {
+
+    AdminStatement statement() {
+      return new AdminStatement.Write(verb, key, value, isLogged, false);
+    }
+  }
+
+  record DeleteHeartbeat(int serverId, boolean isOthers, boolean isLogged) implements Statement {
+
+    AdminStatement statement() {
+      return new AdminStatement.DeleteHeartbeat(serverId, isOthers, isLogged);
+    }
+  }
+
+  record CommitEmpty(Gtid gtid) implements Statement {}
+
+  record AlterTable(Duration lockWait) implements Statement {}
 }

@@ -9,7 +9,6 @@ import dev.skew.system.mysql.ServerFault.Kill;
 import dev.skew.system.mysql.ServerFault.LockAccount;
 import dev.skew.system.mysql.ServerFault.LongTransaction;
 import dev.skew.system.mysql.ServerFault.PurgeBinlogs;
-import dev.skew.system.mysql.ServerFault.SetGlobal;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
@@ -37,7 +36,8 @@ import java.util.stream.Stream;
 /** The commands of {@code chaos mysql}: connections, locks and binary log files. */
 final class ServerFaults {
 
-  static final List<String> USERS = Stream.of(Account.values()).map(Account::label).toList();
+  static final List<String> USERS =
+      Stream.of(Account.values()).filter(each -> each != Account.ROOT).map(Account::label).toList();
   static final List<String> VARIABLES =
       Stream.of(ServerVariable.values()).map(ServerVariable::label).toList();
 
@@ -56,16 +56,6 @@ final class ServerFaults {
   private static final Flag<String> USER =
       MysqlFaults.required("user", "account: " + String.join(", ", USERS));
   private static final Flag<Boolean> OFF = Flag.toggle("off", "unlock the account");
-  private static final Flag<ServerVariable> VARIABLE =
-      new Flag<>(
-          "variable",
-          "NAME",
-          ServerFaults::variable,
-          ServerVariable::label,
-          null,
-          String.join(", ", VARIABLES));
-  private static final Flag<Integer> VALUE =
-      Flag.count("value", null, "new value; times are in seconds");
   private static final Flag<String> TO =
       Flag.name("to", "first file to keep, such as binlog.000007 (default: the current file)");
   private static final Flag<Duration> OLDER_THAN =
@@ -144,21 +134,7 @@ final class ServerFaults {
                           act,
                           new ServerOrder.LockAccount(
                               account(act.fault().user()), act.fault().isLocked()))),
-          command("set-global", SetGlobal.class)
-              .atOnce()
-              .with(VARIABLE, SetGlobal::variable)
-              .with(VALUE, SetGlobal::value)
-              .make(
-                  "change a variable until the server restarts (SET GLOBAL)",
-                  args -> new SetGlobal(args.get(VARIABLE), args.get(VALUE)))
-              .select(ServerFaults::select)
-              .refuse(ServerFaults::refuseIfDown)
-              .apply(
-                  act ->
-                      order(
-                          act,
-                          new ServerOrder.SetVariable(act.fault().variable(), act.fault().value())))
-              .drillIf(SetGlobal::disablesLogExpiry, FaultClass.DISK),
+          ConfigFaults.SET,
           command("flush-binlogs", FlushBinlogs.class)
               .atOnce()
               .make("start a new binary log file (FLUSH BINARY LOGS)", args -> new FlushBinlogs())
@@ -186,12 +162,19 @@ final class ServerFaults {
     return choices.ofRole(MysqlSystem.ROLE, selector);
   }
 
-  private static ServerVariable variable(String name) {
-    return ServerVariable.named(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "must be one of " + String.join(", ", VARIABLES) + ", got " + name));
+  /** The same flag without a default, so that its absence can be told. */
+  static <T> Flag<Optional<T>> optional(Flag<T> flag, String help) {
+    return new Flag<>(
+        flag.name(),
+        flag.value(),
+        text -> Optional.of(flag.read().apply(text)),
+        value -> value.map(flag.write()).orElse(""),
+        Optional.empty(),
+        help);
+  }
+
+  static Optional<Reason> errorIf(boolean isFailed, String error) {
+    return isFailed ? Optional.of(Reason.verbatim(error)) : Optional.empty();
   }
 
   private static Optional<Reason> checkUser(String user) {
@@ -218,9 +201,9 @@ final class ServerFaults {
         : refuseIfLocked(Account.REPORTS, node, view);
   }
 
-  private static Optional<Reason> refuseTransaction(
-      ActiveFault<?> act, NodeId node, ServerView view) {
-    if (!act.activeOn(node, LongTransaction.class).isEmpty()) {
+  static Optional<Reason> refuseTransaction(ActiveFault<?> act, NodeId node, ServerView view) {
+    if (!act.activeOn(node, LongTransaction.class).isEmpty()
+        || !act.activeOn(node, ServerFault.MetadataLock.class).isEmpty()) {
       return Optional.of(MysqlReason.TRANSACTION_ALREADY_OPEN.with(node.name()));
     }
     return view.isOutOfConnections()

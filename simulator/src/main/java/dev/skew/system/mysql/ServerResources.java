@@ -4,6 +4,7 @@ import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.ProcessUsage;
 import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerView;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The memory and files of a server. The fixed sizes are those of a new MySQL 8.0 installation. */
@@ -27,6 +28,9 @@ final class ServerResources {
   /** The pages of an empty tablespace. */
   private static final long EMPTY_TABLE_PAGES = 7;
 
+  /** More binary logs count as one entry, because the list is made at every scrape. */
+  private static final int MAX_LISTED_LOGS = 1_000;
+
   private ServerResources() {}
 
   static ProcessUsage usage(ServerReport report) {
@@ -43,12 +47,17 @@ final class ServerResources {
 
   static List<DiskUsage> files(ServerView view) {
     long relayBytes = view.progress().relayBytes();
-    return List.of(
-        SYSTEM_FILES,
-        REDO_FILES,
-        new DiskUsage("app/kv.ibd", pages(view.peakTableBytes()) * PAGE_BYTES, 1),
-        new DiskUsage("binlog", view.logBytes(), view.logFileCount() + 1L),
+    List<DiskUsage> files = new ArrayList<>(List.of(SYSTEM_FILES, REDO_FILES));
+    files.add(new DiskUsage("app/kv.ibd", pages(view.peakTableBytes()) * PAGE_BYTES, 1));
+    if (view.settings().server().legacyProtocol() || view.logFileCount() > MAX_LISTED_LOGS) {
+      files.add(new DiskUsage("binlog", view.logBytes(), view.logFileCount() + 1L));
+    } else {
+      view.logFiles().forEach(end -> files.add(new DiskUsage(end.fileName(), end.offset(), 1)));
+      files.add(new DiskUsage("binlog.index", 0, 1));
+    }
+    files.add(
         new DiskUsage("relay-bin", relayBytes, relayBytes / view.settings().log().fileBytes() + 1));
+    return files;
   }
 
   /** What a clone transfers: everything but the binary and relay logs. */

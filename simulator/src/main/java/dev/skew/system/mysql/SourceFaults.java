@@ -1,6 +1,7 @@
 package dev.skew.system.mysql;
 
 import static dev.skew.system.mysql.ServerFaults.command;
+import static dev.skew.system.mysql.ServerFaults.errorIf;
 import static dev.skew.system.mysql.ServerFaults.order;
 import static dev.skew.system.mysql.ServerFaults.refuse;
 
@@ -56,8 +57,7 @@ final class SourceFaults {
   private static final String CLONING =
       "ERROR 3634 (HY000): Too many concurrent clone operations. Maximum allowed - 1.";
 
-  private static final Flag<String> SOURCE =
-      MysqlFaults.required("source", "server to replicate from");
+  private static final Flag<String> SOURCE = Flag.name("source", "server to replicate from");
   private static final Flag<String> DONOR = MysqlFaults.required("donor", "server to copy");
   private static final Flag<Duration> DELAY =
       Flag.duration("to", null, "minimum age of a transaction before it is applied");
@@ -73,18 +73,21 @@ final class SourceFaults {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          command("change-source", ChangeSource.class)
-              .atOnce()
-              .with(SOURCE, ChangeSource::source)
+          ChannelOptions.declare(
+                  command("change-source", ChangeSource.class)
+                      .atOnce()
+                      .with(SOURCE, ChangeSource::source))
               .make(
-                  "set the source of a stopped replica (CHANGE REPLICATION SOURCE TO)",
-                  args -> new ChangeSource(args.get(SOURCE)))
+                  "set the source and options of a stopped replica (CHANGE REPLICATION SOURCE TO)",
+                  args -> new ChangeSource(args.get(SOURCE), ChannelOptions.of(args)))
               .select(ServerFaults::select)
-              .validate((change, scope) -> checkServer(change.source(), scope))
+              .validate(
+                  (change, scope) ->
+                      change.source().isEmpty()
+                          ? Optional.empty()
+                          : checkServer(change.source(), scope))
               .refuse(act -> MysqlFaults.refuse(act, node -> refuseChange(act, node)))
-              .apply(
-                  act ->
-                      order(act, new ServerOrder.ChangeSource(named(act, act.fault().source())))),
+              .apply(SourceFaults::changeSource),
           command("change-delay", ChangeDelay.class)
               .atOnce()
               .with(DELAY, ChangeDelay::delay)
@@ -156,7 +159,7 @@ final class SourceFaults {
     return Stream.of(allow.donors().split(",", -1)).filter(each -> !each.isEmpty());
   }
 
-  private static Optional<Reason> checkServer(String name, FaultScope scope) {
+  static Optional<Reason> checkServer(String name, FaultScope scope) {
     return Refusal.ifUnknown(
         "MySQL server",
         name,
@@ -174,18 +177,37 @@ final class SourceFaults {
     return node.status(act.get(Cluster.class).queue().nowNanos());
   }
 
-  private static Optional<Reason> errorIf(boolean isFailed, String error) {
-    return isFailed ? Optional.of(Reason.verbatim(error)) : Optional.empty();
-  }
-
   private static Optional<Reason> refuseChange(ActiveFault<ChangeSource> act, MysqlNode node) {
     if (node.self().name().equals(act.fault().source())) {
       return Optional.of(MysqlReason.OWN_SOURCE.with());
     }
-    return node.isRebuilding()
-        ? Optional.of(MysqlReason.REPLICA_REBUILDING.with(node.self().name()))
-        : errorIf(status(act, node).ioRunning() != ReplicaStatus.IoState.NO, IO_RUNNING)
-            .or(() -> errorIf(status(act, node).sqlRunning(), RUNNING));
+    if (node.isRebuilding()) {
+      return Optional.of(MysqlReason.REPLICA_REBUILDING.with(node.self().name()));
+    }
+    ServerView view = node.view(act.get(Cluster.class).queue().nowNanos());
+    ChannelOptions options = act.fault().options();
+    ReplicaStatus status = status(act, node);
+    boolean setsAutoPosition = options.autoPosition().isPresent();
+    boolean needsApplierStopped =
+        setsAutoPosition || view.settings().server().managedConfiguration();
+    return errorIf(setsAutoPosition && isRunning(status), RUNNING)
+        .or(() -> errorIf(status.ioRunning() != ReplicaStatus.IoState.NO, IO_RUNNING))
+        .or(() -> errorIf(needsApplierStopped && status.sqlRunning(), RUNNING))
+        .or(() -> options.refusal(view.channel()));
+  }
+
+  private static void changeSource(ActiveFault<ChangeSource> act) {
+    Cluster cluster = act.get(Cluster.class);
+    NodeId source = act.fault().source().isEmpty() ? null : named(act, act.fault().source());
+    ChannelOptions options = act.fault().options();
+    for (NodeId node : act.nodes()) {
+      ServerView view =
+          ((MysqlSoftware) cluster.software(node)).node().view(cluster.queue().nowNanos());
+      cluster.deliverLocally(
+          node,
+          new ServerOrder.ChangeChannel(
+              source, options.applyTo(view.channel()), options.position(view.progress().read())));
+    }
   }
 
   private static void changeDelay(ActiveFault<ChangeDelay> act) {

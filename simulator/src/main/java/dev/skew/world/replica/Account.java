@@ -2,7 +2,7 @@ package dev.skew.world.replica;
 
 import dev.skew.kernel.text.Keyword;
 
-/** The user accounts of a server. None may use the connection reserved for administrators. */
+/** The user accounts of a server. Only {@code root} connects at the connection limit. */
 public enum Account implements Keyword {
   /** The workloads. */
   APP,
@@ -11,7 +11,9 @@ public enum Account implements Keyword {
   /** The client that leaks connections. */
   REPORTS,
   /** The client that leaves a transaction open. */
-  BATCH;
+  BATCH,
+  /** Administrators and schema migrations. */
+  ROOT;
 
   /** The host of a client that is not a node of the topology. */
   public String externalHost() {

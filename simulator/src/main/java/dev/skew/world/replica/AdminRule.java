@@ -11,16 +11,25 @@ record AdminRule(
     ReceiverRule receiver,
     ApplierRule applier,
     SourceRule sources,
-    CloneRule cloning) {
+    CloneRule cloning,
+    ConfigRule config,
+    SessionRule sessions) {
 
   void onOrder(ServerOrder order) {
-    if (order instanceof ServerOrder.Kill kill) {
+    if (order instanceof ServerOrder.WriteHeartbeat heartbeat) {
+      sessions.onHeartbeat(heartbeat.serverId());
+    } else if (order instanceof ServerOrder.Execute execute) {
+      sessions.onStatement(execute.statement());
+    } else if (order instanceof ServerOrder.Kill kill) {
       kill(kill.thread(), kill.isQueryOnly());
     } else if (order instanceof ServerOrder.KillAll kill) {
       context.connections.of(kill.account()).forEach(each -> kill(each, kill.isQueryOnly()));
     } else if (order instanceof ServerOrder.SetVariable set) {
-      context.setVariable(set.variable(), set.value() * set.variable().scale());
-      context.note(new ReplicaEvent.VariableSet(context.self, set.variable(), set.value()));
+      config.set(set.variable(), set.value(), set.scope());
+    } else if (order instanceof ServerOrder.ResetPersist reset) {
+      reset.variables().forEach(state.configuration.persisted::remove);
+    } else if (order instanceof ServerOrder.SetPlugin set) {
+      config.setPlugin(set.plugin(), set.isInstalled());
     } else if (order instanceof ServerOrder.LockAccount lock) {
       lockAccount(lock.account(), lock.isLocked());
     } else if (order instanceof ServerOrder.FlushLogs) {
@@ -41,7 +50,9 @@ record AdminRule(
 
   private void onReplicationOrder(ServerOrder order) {
     if (order instanceof ServerOrder.ChangeSource change) {
-      sources.change(change.source());
+      sources.change(new ServerOrder.ChangeChannel(change.source(), state.channel, null));
+    } else if (order instanceof ServerOrder.ChangeChannel change) {
+      sources.change(change);
     } else if (order instanceof ServerOrder.ResetReplica reset) {
       sources.reset(reset.isAll());
     } else if (order instanceof ServerOrder.AllowAdministrators) {

@@ -4,7 +4,6 @@ import dev.skew.kernel.SimTime;
 import dev.skew.world.replica.ReplicaStatus.IoState;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +19,23 @@ final class ApplierRule {
   /** A transaction in the relay log, and where it ends in the source's log. */
   private record Relayed(LoggedTransaction transaction, LogPosition end) {}
 
+  /** The transaction that has stopped the thread, and the error of the worker. */
+  record Failure(Gtid gtid, SqlError error, long wallNanos) {}
+
   private final ServerContext context;
   private final ServerState state;
   private final CommitRule commits;
   private final LockRule locks;
+  private final MetadataRule metadata;
   private final ArrayDeque<Relayed> relay = new ArrayDeque<>();
 
   private GtidSet retrieved;
+
+  /** What was executed when the relay log began. */
+  private GtidSet beforeRelay;
+
   private boolean running;
+  private @Nullable Failure failure;
   private SqlError lastError = SqlError.NONE;
   private long clockDifferenceSeconds;
 
@@ -53,12 +61,19 @@ final class ApplierRule {
   /** How long after that the current transaction is old enough. */
   private long waitNanos;
 
-  ApplierRule(ServerContext context, ServerState state, CommitRule commits, LockRule locks) {
+  ApplierRule(
+      ServerContext context,
+      ServerState state,
+      CommitRule commits,
+      LockRule locks,
+      MetadataRule metadata) {
+    this.metadata = metadata;
     this.locks = locks;
     this.context = context;
     this.state = state;
     this.commits = commits;
     this.retrieved = state.executed;
+    this.beforeRelay = retrieved;
   }
 
   boolean isRunning() {
@@ -69,8 +84,18 @@ final class ApplierRule {
     return lastError;
   }
 
+  @Nullable Failure failure() {
+    return failure;
+  }
+
   void clearError() {
     lastError = SqlError.NONE;
+    failure = null;
+  }
+
+  /** {@code Retrieved_Gtid_Set}. */
+  GtidSet relayed() {
+    return retrieved.minus(beforeRelay);
   }
 
   /** What was executed or waits in the relay log. */
@@ -97,7 +122,7 @@ final class ApplierRule {
   void start() {
     if (!running && state.source().isPresent()) {
       running = true;
-      lastError = SqlError.NONE;
+      clearError();
       lockRetries = 0;
       sinceNanos = context.localNanos();
       context.note(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.SQL));
@@ -121,6 +146,12 @@ final class ApplierRule {
     committingEnd = LogPosition.UNKNOWN;
     abandonAttempt();
     retrieved = committing == null ? state.executed : state.executed.with(committing.gtid());
+    beforeRelay = retrieved;
+  }
+
+  /** The receiver will read another log, or the same from another position. */
+  void forgetReadPosition() {
+    read = LogPosition.UNKNOWN;
   }
 
   /** A copy of another server has taken the place of all that was here. */
@@ -151,7 +182,15 @@ final class ApplierRule {
   void readTo(LogPosition position) {
     read = position;
     if (isDrained()) {
-      executed = position;
+      executedUpTo(position);
+    }
+  }
+
+  /** Everything that was received is executed, so a restart can resume here. */
+  private void executedUpTo(LogPosition position) {
+    executed = position;
+    if (state.position != null && position.file() > 0) {
+      state.position = position;
     }
   }
 
@@ -167,26 +206,80 @@ final class ApplierRule {
     if (transaction == null || number != attempt) {
       return;
     }
-    String key = transaction.change().key();
-    if (locks.isLocked(key)) {
-      locks.await(
-          ServerThread.APPLIER_ID,
-          key,
-          () -> onTimer(number),
-          error -> onLockFailed(number, error));
+    boolean isExecuted = commits.isLogged(transaction.gtid());
+    if (!isExecuted && awaitsLock(transaction.change(), number)) {
       return;
     }
     current = null;
     lockRetries = 0;
-    Optional<SqlError> refusal = state.table.refuse(transaction);
-    if (refusal.isPresent()) {
-      stopped(refusal.get());
+    if (!isExecuted && conflicts(transaction.change())) {
+      fail(conflict(relay.getFirst()));
       return;
     }
     committingEnd = relay.removeFirst().end();
     relayBytes -= transaction.bytes();
-    committing = transaction;
-    commits.onApplied(transaction);
+    if (isExecuted) {
+      onCommitted(); // skipped without an error (manual 17.1.3.2)
+    } else {
+      committing = transaction;
+      commits.onApplied(transaction);
+    }
+  }
+
+  /** The applier ignores {@code lock_wait_timeout}. */
+  private boolean awaitsLock(RowChange change, long number) {
+    boolean isAlter = change.target() == RowChange.Target.DEFINITION;
+    boolean isKv = change.target() == RowChange.Target.KV;
+    if ((isAlter || isKv) && metadata.blocks(isAlter)) {
+      metadata.await(
+          ServerThread.APPLIER_ID,
+          isAlter,
+          MetadataRule.NO_TIMEOUT_NANOS,
+          () -> onTimer(number),
+          error -> onLockFailed(number, error));
+      return true;
+    }
+    if (isKv && locks.isLocked(change.key())) {
+      locks.await(
+          ServerThread.APPLIER_ID,
+          change.key(),
+          () -> onTimer(number),
+          error -> onLockFailed(number, error));
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * A row is found by its primary key alone: an update of a row with another value succeeds
+   * silently (manual 17.5.1.28, {@code replica_exec_mode = STRICT}).
+   */
+  private boolean conflicts(RowChange change) {
+    return change.isOfRow()
+        && state.has(change.target(), change.key()) == (change.kind() == RowChange.Kind.INSERT);
+  }
+
+  private SqlError conflict(Relayed head) {
+    RowChange change = head.transaction().change();
+    Gtid gtid = head.transaction().gtid();
+    if (!context.settings.server().legacyProtocol()) {
+      return SqlError.rowEvent(change, head.end());
+    }
+    return change.kind() == RowChange.Kind.INSERT
+        ? SqlError.duplicateKey(change.key(), gtid)
+        : SqlError.rowNotFound(change.kind(), change.key(), gtid);
+  }
+
+  private void fail(SqlError error) {
+    Relayed head = relay.getFirst();
+    Gtid gtid = head.transaction().gtid();
+    failure = new Failure(gtid, error.ofWorker(gtid, head.end()), context.wallNanos());
+    if (context.settings.server().legacyProtocol()) {
+      stopped(error);
+    } else {
+      context.note(new ReplicaEvent.WorkerFailed(context.self, failure.error()));
+      stopped(error.ofCoordinator(gtid, head.end()));
+    }
   }
 
   private void onLockFailed(long number, SqlError error) {
@@ -194,7 +287,7 @@ final class ApplierRule {
       return;
     }
     if (++lockRetries > LOCK_RETRIES) {
-      stopped(error);
+      fail(error);
     } else {
       onTimer(number);
     }
@@ -212,7 +305,11 @@ final class ApplierRule {
       executedSourceNanos = committing.wallNanos();
     }
     committing = null;
-    executed = relay.isEmpty() ? read : committingEnd;
+    if (relay.isEmpty()) {
+      executedUpTo(read);
+    } else {
+      executed = committingEnd;
+    }
     sinceNanos = context.localNanos();
     next();
   }
@@ -297,6 +394,9 @@ final class ApplierRule {
     }
     if (current == null) {
       return committing == null ? ServerThread.State.DRAINED : ServerThread.State.COMMITTING;
+    }
+    if (metadata.waits().stream().anyMatch(wait -> wait.thread() == ServerThread.APPLIER_ID)) {
+      return ServerThread.State.METADATA_LOCK;
     }
     return remainingDelayNanos(localNanos) == null
         ? ServerThread.State.APPLYING

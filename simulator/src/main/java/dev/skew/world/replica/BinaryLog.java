@@ -5,6 +5,7 @@ import static dev.skew.kernel.Checks.check;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A server's binary log: files of transactions, the oldest of which are deleted (manual 5.4.4).
@@ -143,6 +144,31 @@ final class BinaryLog {
     }
     LogPosition end = endOf(index);
     return new LogPosition(end.file(), end.offset() - at(index).bytes());
+  }
+
+  /** Why the log cannot be read from a position. An unknown one stands for the first file. */
+  Optional<SqlError> refuse(LogPosition from) {
+    if (from.file() == 0) {
+      return Optional.empty();
+    }
+    int place = from.file() - files.get(0).number;
+    if (place < 0 || place > current) {
+      return Optional.of(SqlError.fileGone());
+    }
+    if (from.offset() > files.get(place).size) {
+      return Optional.of(SqlError.positionAfterEnd());
+    }
+    LogPosition next = startOf(indexAt(from));
+    return next.file() == from.file() && next.offset() < from.offset()
+        ? Optional.of(SqlError.positionInsideEvent())
+        : Optional.empty();
+  }
+
+  /** The first transaction in memory that ends after a position. */
+  long indexAt(LogPosition from) {
+    long packed = (long) from.file() << OFFSET_BITS | from.offset();
+    int place = Arrays.binarySearch(ends, 0, (int) (committedIndex + 1 - firstIndex), packed);
+    return firstIndex + (place < 0 ? -place - 1 : place + 1);
   }
 
   LogPosition end() {

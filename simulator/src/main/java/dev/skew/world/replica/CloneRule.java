@@ -105,7 +105,9 @@ final class CloneRule {
     for (Map.Entry<String, String> row : copy.entrySet()) {
       bytes += ROW_BYTES + row.getKey().length() + row.getValue().length();
     }
-    context.send(recipient, new CloneData(number, copy, state.executed, bytes));
+    context.isPasswordCached = true;
+    context.send(
+        recipient, new CloneData(number, copy, state.executed, bytes, ClonedTables.of(state)));
   }
 
   void onData(NodeId donor, CloneData copy) {
@@ -116,23 +118,28 @@ final class CloneRule {
     receiver.stop();
     applier.stop();
     dumps.onRestart();
-    commits.forget();
     state.replaceBy(copy);
+    commits.forget();
     applier.restart();
     context.note(new ReplicaEvent.Rebuilt(context.self, donor));
     if (statement == null) {
+      state.source().ifPresent(state::provision);
       receiver.start();
       applier.start();
     } else {
-      complete(statement);
+      complete(statement, copy.tables());
     }
   }
 
   /** The replication settings are tables, so they are now those of the donor. */
-  private void complete(ServerOrder.CloneFrom order) {
+  private void complete(ServerOrder.CloneFrom order, ClonedTables tables) {
     statement = null;
     state.sourceIs(order.source());
-    state.delayNanos = context.settings.delayNanos();
+    if (context.settings.server().managedConfiguration()) {
+      state.delayNanos = context.settings.delayNanos();
+    } else {
+      tables.restoreSystemTables(state);
+    }
     state.cloneStatus = new CloneStatus(order.donor(), CloneStatus.State.COMPLETED, SqlError.NONE);
     context.emit(new ReplicaEffect.Restart());
   }

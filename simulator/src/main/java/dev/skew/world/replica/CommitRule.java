@@ -5,6 +5,7 @@ import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
+import dev.skew.world.replica.RowChange.Target;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -12,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a transaction is committed: into the binary log, the log to disk, then into the tables and
- * only then to its client and to replicas (manual 17.1.6.4, {@code sync_binlog = 1}). No replica is
- * waited for.
+ * How a transaction is committed: into the binary log, the log to disk, then to replicas and into
+ * the tables, and only then to its client (manual 17.1.6.4, {@code sync_binlog = 1}). {@link
+ * SemiSyncRule} can delay the last two steps.
  */
 final class CommitRule {
 
@@ -25,23 +26,30 @@ final class CommitRule {
   /**
    * A transaction that is in the log and perhaps not on disk.
    *
-   * @param client who waits for it, null for the applier
+   * @param client the workload client that waits for it
+   * @param session what another client does once it is committed; both are null for the applier
    */
   private record Pending(
-      long index, LoggedTransaction transaction, @Nullable NodeId client, long request) {}
+      long index,
+      LoggedTransaction transaction,
+      @Nullable NodeId client,
+      long request,
+      @Nullable Runnable session) {}
 
   /** A statement that changes nothing, if the log up to {@code index} comes to be committed. */
   private record Vain(long index, NodeId client, long request) {}
 
   private final ServerContext context;
   private final ServerState state;
+  private final SemiSyncRule semiSync;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
   private final ArrayDeque<Vain> vain = new ArrayDeque<>();
 
   /** The transaction that finds no room on the disk, 0 for none: those after it are not written. */
   private long blockedIndex;
 
-  CommitRule(ServerContext context, ServerState state) {
+  CommitRule(ServerContext context, ServerState state, SemiSyncRule semiSync) {
+    this.semiSync = semiSync;
     this.context = context;
     this.state = state;
   }
@@ -52,7 +60,8 @@ final class CommitRule {
       context.refuse(client, request.id(), SqlError.readOnly(!state.isAdministratorExempt));
       return;
     }
-    if (request.operation() instanceof Operation.Delete delete && !isThere(delete.key())) {
+    if (request.operation() instanceof Operation.Delete delete
+        && !isThere(Target.KV, delete.key())) {
       context.counters.increment(ServerCounter.LOOKUPS);
       context.counters.increment(ServerCounter.READ_ONLY_COMMITS);
       vain.addLast(new Vain(isIdle() ? 0 : pending.getLast().index(), client, request.id()));
@@ -66,12 +75,27 @@ final class CommitRule {
     }
     Gtid gtid = new Gtid(context.self.name(), lastOwnNumber() + 1);
     int bytes = EVENT_BYTES + change.key().length() + request.valueBytes();
-    append(new LoggedTransaction(gtid, change, context.wallNanos(), bytes), client, request.id());
+    append(
+        new LoggedTransaction(gtid, change, context.wallNanos(), bytes),
+        client,
+        request.id(),
+        null);
+  }
+
+  /**
+   * A statement of a client that is not part of a workload.
+   *
+   * @param gtid {@code gtid_next}; null for the server's next own
+   */
+  void onAdministered(RowChange change, @Nullable Gtid gtid, Runnable onCommitted) {
+    Gtid next = gtid == null ? new Gtid(context.self.name(), lastOwnNumber() + 1) : gtid;
+    int bytes = EVENT_BYTES + change.key().length();
+    append(new LoggedTransaction(next, change, context.wallNanos(), bytes), null, 0, onCommitted);
   }
 
   /** What a replica executes it logs as well ({@code log_replica_updates}), as it stood. */
   void onApplied(LoggedTransaction transaction) {
-    append(transaction, null, 0);
+    append(transaction, null, 0, null);
   }
 
   /**
@@ -80,23 +104,47 @@ final class CommitRule {
    * @return whether the applier's transaction was among those committed by it
    */
   boolean onPersisted(long index) {
+    while (state.syncedIndex < Math.min(index, state.log.lastIndex())) {
+      state.syncNext();
+      semiSync.onSynced();
+    }
+    boolean applied = commit();
+    if (blockedIndex != 0 && blockedIndex <= index) {
+      blockedIndex = 0;
+      pending.stream().filter(next -> next.index() > state.syncedIndex).forEach(this::write);
+    }
+    return applied;
+  }
+
+  boolean canCommit() {
+    return state.committedIndex < semiSync.committableIndex();
+  }
+
+  /**
+   * Commits what is on disk and needs no acknowledgment.
+   *
+   * @return whether the applier's transaction was among it
+   */
+  boolean commit() {
     boolean applied = false;
-    boolean isUnblocked = blockedIndex != 0 && blockedIndex <= index;
-    while (!pending.isEmpty() && pending.getFirst().index() <= index) {
+    while (canCommit()) {
       Pending done = pending.removeFirst();
       state.commitNext();
-      count(done.transaction(), done.client() == null);
+      if (done.session() != null) {
+        context.note(new ReplicaEvent.AdminCommitted(context.self, done.transaction().gtid()));
+        done.session().run();
+        continue;
+      }
+      if (done.transaction().change().target() == Target.KV) {
+        count(done.transaction(), done.client() == null);
+      }
       if (done.client() == null) {
         applied = true;
       } else {
         committed(done, done.client());
       }
     }
-    answerVain(index);
-    if (isUnblocked) {
-      blockedIndex = 0;
-      pending.forEach(this::write);
-    }
+    answerVain(state.committedIndex);
     return applied;
   }
 
@@ -132,6 +180,10 @@ final class CommitRule {
         || pending.stream().anyMatch(each -> each.transaction().gtid().equals(gtid));
   }
 
+  boolean isBlocked() {
+    return blockedIndex != 0;
+  }
+
   boolean isIdle() {
     return pending.isEmpty();
   }
@@ -141,11 +193,14 @@ final class CommitRule {
     for (Pending each : pending) {
       if (each.client() != null) {
         context.connections.finish(each.client(), each.request());
+      } else if (each.session() != null) {
+        each.session().run();
       }
     }
     vain.forEach(each -> context.connections.finish(each.client(), each.request()));
     pending.clear();
     vain.clear();
+    semiSync.forget();
     blockedIndex = 0;
   }
 
@@ -186,9 +241,13 @@ final class CommitRule {
         client, new ClientResponse(request, Outcome.OK, List.of(), executed, index, ""));
   }
 
-  private void append(LoggedTransaction transaction, @Nullable NodeId client, long request) {
+  private void append(
+      LoggedTransaction transaction,
+      @Nullable NodeId client,
+      long request,
+      @Nullable Runnable session) {
     long index = state.log.append(transaction, context.wallNanos());
-    pending.addLast(new Pending(index, transaction, client, request));
+    pending.addLast(new Pending(index, transaction, client, request, session));
     if (blockedIndex == 0) {
       write(pending.getLast());
     }
@@ -200,7 +259,7 @@ final class CommitRule {
     while (latestFirst.hasNext()) {
       Gtid gtid = latestFirst.next().transaction().gtid();
       if (gtid.server().equals(self)) {
-        return gtid.number();
+        return Math.max(gtid.number(), state.executed.lastOf(self));
       }
     }
     return state.executed.lastOf(self);
@@ -208,7 +267,8 @@ final class CommitRule {
 
   private @Nullable RowChange change(Operation operation) {
     if (operation instanceof Operation.Put put) {
-      RowChange.Kind kind = isThere(put.key()) ? RowChange.Kind.UPDATE : RowChange.Kind.INSERT;
+      RowChange.Kind kind =
+          isThere(Target.KV, put.key()) ? RowChange.Kind.UPDATE : RowChange.Kind.INSERT;
       return new RowChange(kind, put.key(), put.value());
     }
     return operation instanceof Operation.Delete delete
@@ -217,15 +277,15 @@ final class CommitRule {
   }
 
   /** Transactions before this one hold their rows' locks until they are committed. */
-  private boolean isThere(String key) {
+  boolean isThere(Target target, String key) {
     Iterator<Pending> latestFirst = pending.descendingIterator();
     while (latestFirst.hasNext()) {
       RowChange change = latestFirst.next().transaction().change();
-      if (change.key().equals(key)) {
+      if (change.target() == target && change.key().equals(key)) {
         return change.kind() != RowChange.Kind.DELETE;
       }
     }
-    return state.table.has(key);
+    return state.has(target, key);
   }
 
   /** Estimated heap of the commits that wait for the disk. */

@@ -16,6 +16,7 @@ final class Connection {
   long sinceNanos;
   @Nullable Operation statement;
   long request;
+  String sql = "";
 
   /** Whether it closes when its statement ends, because it was killed or its client has left. */
   boolean isAbandoned;
@@ -39,6 +40,7 @@ final class Connection {
   }
 
   ServerThread describe(long nowNanos) {
-    return new ServerThread(id, account.label(), host, state, nowNanos - sinceNanos, statement);
+    return new ServerThread(
+        id, account.label(), host, state, nowNanos - sinceNanos, statement, sql);
   }
 }

@@ -35,7 +35,7 @@ final class Connections {
   private final Map<Long, Connection> open = new LinkedHashMap<>();
   private final Map<Request, Connection> running = new HashMap<>(); // never iterated
   private final Map<String, ArrayDeque<Connection>> pools = new HashMap<>(); // never iterated
-  private long lastId = ServerThread.APPLIER_ID;
+  private long lastId;
   private int cachedThreads;
   private long nextSweepNanos = Long.MIN_VALUE;
   private long nextWarningNanos = Long.MIN_VALUE;
@@ -44,6 +44,10 @@ final class Connections {
     this.context = context;
     this.state = state;
     this.counters = context.counters;
+    this.lastId =
+        context.settings.server().legacyProtocol()
+            ? ServerThread.APPLIER_ID
+            : ServerThread.LAST_RESERVED_ID;
   }
 
   /** Opens a connection, or returns null for the reason that {@link #refusal} gives. */
@@ -63,6 +67,21 @@ final class Connections {
       counters.increment(ServerCounter.CONNECTS_LOCKED);
       return null;
     }
+    return open(account, host, nowNanos);
+  }
+
+  Connection connectAdministrator() {
+    counters.increment(ServerCounter.CONNECTS);
+    return open(Account.ROOT, "localhost", context.localNanos());
+  }
+
+  /** Whether a client's pool has a connection, so that its request needs no handshake. */
+  boolean hasIdle(NodeId client) {
+    sweep(context.localNanos());
+    return !pool(client.name()).isEmpty();
+  }
+
+  private Connection open(Account account, String host, long nowNanos) {
     if (cachedThreads > 0) {
       cachedThreads--;
     } else {

@@ -90,8 +90,14 @@ final class DemoteRule {
     }
   }
 
-  /** {@code SET GLOBAL super_read_only}, which ends any switchover here. */
+  /** {@code SET PERSIST super_read_only}, as a failover tool runs it. */
   void setReadOnly(boolean isOn) {
+    state.configuration.persistReadOnly(isOn);
+    setReadOnlyUntilRestart(isOn);
+  }
+
+  /** {@code SET GLOBAL super_read_only}, which ends any switchover here. */
+  void setReadOnlyUntilRestart(boolean isOn) {
     state.isAdministratorExempt = false;
     state.handover = null;
     if (state.readOnly != isOn) {

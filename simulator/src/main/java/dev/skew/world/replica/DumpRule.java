@@ -1,6 +1,7 @@
 package dev.skew.world.replica;
 
 import dev.skew.world.replica.ReplicaMessage.BinlogEvents;
+import dev.skew.world.replica.ReplicaMessage.DumpRequest;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,31 +24,35 @@ final class DumpRule {
     final long session;
     final GtidSet had;
     final Connection connection;
+    final boolean isSemiSync;
     long nextIndex;
     long messages;
     long lastSentNanos;
 
-    Dump(long session, GtidSet had, Connection connection, long nextIndex) {
+    Dump(DumpRequest request, Connection connection, long nextIndex) {
       this.connection = connection;
-      this.session = session;
-      this.had = had;
+      this.session = request.session();
+      this.had = request.had();
+      this.isSemiSync = request.isSemiSync();
       this.nextIndex = nextIndex;
     }
   }
 
   private final ServerContext context;
   private final ServerState state;
+  private final SemiSyncRule semiSync;
   private final Map<NodeId, Dump> dumps = new TreeMap<>();
   private boolean heartbeatSet;
 
-  DumpRule(ServerContext context, ServerState state) {
+  DumpRule(ServerContext context, ServerState state, SemiSyncRule semiSync) {
+    this.semiSync = semiSync;
     this.context = context;
     this.state = state;
   }
 
-  void onRequest(NodeId replica, ReplicaMessage.DumpRequest request) {
+  void onRequest(NodeId replica, DumpRequest request) {
     close(replica, true);
-    Optional<SqlError> refusal = refuse(request.had());
+    Optional<SqlError> refusal = authenticate(replica, request.channel()).or(() -> refuse(request));
     if (refusal.isPresent()) {
       context.send(replica, new ReplicaMessage.DumpRefused(request.session(), refusal.get()));
       return;
@@ -59,8 +64,12 @@ final class DumpRule {
       return;
     }
     connection.state = ServerThread.State.DUMPING;
-    long first = state.log.firstMissing(request.had());
-    Dump dump = new Dump(request.session(), request.had(), connection, first);
+    LogPosition from = request.from();
+    long first = from == null ? state.log.firstMissing(request.had()) : state.log.indexAt(from);
+    Dump dump = new Dump(request, connection, first);
+    if (dump.isSemiSync) {
+      semiSync.onAcknowledged(Math.min(first - 1, state.syncedIndex), state.log.startOf(first));
+    }
     dumps.put(replica, dump);
     context.send(
         replica,
@@ -69,6 +78,17 @@ final class DumpRule {
     dump.lastSentNanos = context.localNanos();
     send(replica, dump);
     keepAlive();
+  }
+
+  void onAcknowledged(NodeId replica, ReplicaMessage.Acknowledged ack) {
+    Dump dump = dumps.get(replica);
+    if (dump != null && dump.session == ack.session()) {
+      semiSync.onAcknowledged(ack.index(), ack.position());
+    }
+  }
+
+  int semiSyncClients() {
+    return (int) dumps.values().stream().filter(dump -> dump.isSemiSync).count();
   }
 
   void onClosed(NodeId replica, long session) {
@@ -129,10 +149,32 @@ final class DumpRule {
     keepAlive();
   }
 
-  private Optional<SqlError> refuse(GtidSet had) {
+  /**
+   * {@code caching_sha2_password} needs TLS or the server's public key for the first login after a
+   * start, and neither for later ones (manual 6.4.1.2).
+   */
+  private Optional<SqlError> authenticate(NodeId replica, SourceChannel channel) {
+    boolean isSecure = channel.getsPublicKey() || channel.usesTls();
+    boolean isKnown = channel.user().equals(Account.REPL.label());
+    if (channel.hasPassword() && !isSecure && !(isKnown && context.isPasswordCached)) {
+      return Optional.of(SqlError.insecureConnection());
+    }
+    if (!isKnown || !channel.hasPassword()) {
+      return Optional.of(SqlError.accessDenied(channel, replica.name()));
+    }
+    context.isPasswordCached = true;
+    return Optional.empty();
+  }
+
+  /** A request by position is not checked against GTIDs, so it can miss purged transactions. */
+  private Optional<SqlError> refuse(DumpRequest request) {
+    if (request.from() != null) {
+      return state.log.refuse(request.from());
+    }
+    GtidSet had = request.had();
     if (!had.containsAll(state.log.purged())) {
       return Optional.of(
-          context.settings.autoPosition()
+          request.channel().autoPosition()
               ? SqlError.purged(had, state.log.purged())
               : SqlError.fileGone());
     }
@@ -141,14 +183,14 @@ final class DumpRule {
       return Optional.of(SqlError.purged(had, state.log.evicted()));
     }
     String self = context.self.name();
-    boolean ahead = had.lastOf(self) > state.executed.lastOf(self);
+    boolean ahead = had.lastOf(self) > state.synced().lastOf(self);
     return ahead ? Optional.of(SqlError.moreThanSource()) : Optional.empty();
   }
 
   private void send(NodeId replica, Dump dump) {
     List<LoggedTransaction> some = new ArrayList<>();
     List<LogPosition> ends = new ArrayList<>();
-    while (dump.nextIndex <= state.committedIndex) {
+    while (dump.nextIndex <= state.syncedIndex) {
       LoggedTransaction next = state.log.at(dump.nextIndex++);
       if (!dump.had.contains(next.gtid())) {
         some.add(next);
@@ -169,8 +211,13 @@ final class DumpRule {
       NodeId replica, Dump dump, List<LoggedTransaction> transactions, List<LogPosition> ends) {
     dump.lastSentNanos = context.localNanos();
     LogPosition readTo = state.log.startOf(dump.nextIndex);
+    long ackIndex = dump.isSemiSync && semiSync.isEnabled() ? dump.nextIndex - 1 : 0;
+    if (ackIndex > 0 && !transactions.isEmpty()) {
+      context.counters.increment(ServerCounter.SEMI_SYNC_NET_WAITS);
+    }
     context.send(
-        replica, new BinlogEvents(dump.session, ++dump.messages, transactions, ends, readTo));
+        replica,
+        new BinlogEvents(dump.session, ++dump.messages, transactions, ends, readTo, ackIndex));
   }
 
   /** Deletes the files that are older than {@code binlog_expire_logs_seconds}. */

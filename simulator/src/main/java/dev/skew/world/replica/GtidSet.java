@@ -2,35 +2,40 @@ package dev.skew.world.replica;
 
 import static dev.skew.kernel.Checks.check;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.StringJoiner;
+import java.util.List;
 
-/**
- * A set of transactions, as {@code gtid_executed}: of every server the first so many. A log is
- * applied in its order, so that no set here has a hole. Immutable.
- */
+/** A set of transactions, such as {@code gtid_executed}. Immutable. */
 public final class GtidSet {
 
-  public static final GtidSet EMPTY = new GtidSet(new String[0], new long[0]);
+  public static final GtidSet EMPTY = new GtidSet(new Range[0]);
 
-  private static final String FIRST = ":1-";
+  /** Consecutive transactions of one server. */
+  private record Range(String server, long first, long last) {
 
-  // Two arrays, not a map: a set has as many servers as ever wrote, and each commit makes a new
-  // one.
+    long overlap(Range other) {
+      return server.equals(other.server)
+          ? Math.max(0, Math.min(last, other.last) - Math.max(first, other.first) + 1)
+          : 0;
+    }
 
-  /** Those with transactions, in order. */
-  private final String[] servers;
+    /** Whether it sorts before another range and does not touch it. */
+    boolean precedes(Range other) {
+      int order = server.compareTo(other.server);
+      return order < 0 || (order == 0 && last < other.first - 1);
+    }
+  }
 
-  /** Of each the highest number. */
-  private final long[] last;
+  /** Sorted, and no two touch. Usually one per server, so a scan is faster than a map. */
+  private final Range[] ranges;
 
-  private GtidSet(String[] servers, long[] last) {
-    this.servers = servers;
-    this.last = last;
+  private GtidSet(Range[] ranges) {
+    this.ranges = ranges;
   }
 
   /**
-   * Reads what {@link #toString} writes.
+   * Reads MySQL's notation, such as {@code mysql-0:1-100:102,mysql-1:7}.
    *
    * @throws IllegalArgumentException for anything else
    */
@@ -38,25 +43,48 @@ public final class GtidSet {
     GtidSet set = EMPTY;
     if (!text.isEmpty()) {
       for (String part : text.split(",", -1)) {
-        int at = part.indexOf(FIRST);
-        if (at < 1) {
-          throw new IllegalArgumentException("malformed GTID set specification '" + text + "'");
+        String[] fields = part.strip().split(":", -1);
+        if (fields.length < 2 || fields[0].isEmpty()) {
+          throw malformed(text);
         }
-        set = set.upTo(part.substring(0, at), Long.parseLong(part.substring(at + FIRST.length())));
+        for (int i = 1; i < fields.length; i++) {
+          set = set.plus(range(fields[0], fields[i], text));
+        }
       }
     }
     return set;
   }
 
+  private static Range range(String server, String numbers, String text) {
+    int dash = numbers.indexOf('-');
+    long first = Long.parseLong(dash < 0 ? numbers : numbers.substring(0, dash));
+    long last = Long.parseLong(numbers.substring(dash + 1));
+    if (first < 1 || last < first) {
+      throw malformed(text);
+    }
+    return new Range(server, first, last);
+  }
+
+  private static IllegalArgumentException malformed(String text) {
+    return new IllegalArgumentException("malformed GTID set specification '" + text + "'");
+  }
+
   public boolean contains(Gtid gtid) {
-    return gtid.number() <= lastOf(gtid.server());
+    for (Range range : ranges) {
+      if (gtid.number() <= range.last
+          && gtid.number() >= range.first
+          && range.server.equals(gtid.server())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The highest number of a server's transactions, 0 where there is none. */
   public long lastOf(String server) {
-    for (int i = 0; i < servers.length; i++) {
-      if (servers[i].equals(server)) {
-        return last[i];
+    for (int i = ranges.length - 1; i >= 0; i--) {
+      if (ranges[i].server.equals(server)) {
+        return ranges[i].last;
       }
     }
     return 0;
@@ -69,94 +97,107 @@ public final class GtidSet {
   /** How many of these transactions another set lacks. */
   public long countOutside(GtidSet other) {
     long count = 0;
-    for (int i = 0; i < servers.length; i++) {
-      count += Math.max(0, last[i] - other.lastOf(servers[i]));
+    for (Range range : ranges) {
+      count += range.last - range.first + 1;
+      for (Range theirs : other.ranges) {
+        count -= range.overlap(theirs);
+      }
     }
     return count;
   }
 
-  /** These transactions without those of another set, as {@code GTID_SUBTRACT} writes it. */
-  String textOutside(GtidSet other) {
-    StringJoiner text = new StringJoiner(",");
-    for (int i = 0; i < servers.length; i++) {
-      long first = other.lastOf(servers[i]) + 1;
-      if (first <= last[i]) {
-        text.add(servers[i] + ":" + first + (first < last[i] ? "-" + last[i] : ""));
+  /** {@code GTID_SUBTRACT}. */
+  public GtidSet minus(GtidSet other) {
+    List<Range> left = new ArrayList<>();
+    for (Range range : ranges) {
+      long done = range.first - 1;
+      for (Range theirs : other.ranges) {
+        if (range.overlap(theirs) > 0) {
+          if (theirs.first - 1 > done) {
+            left.add(new Range(range.server, done + 1, theirs.first - 1));
+          }
+          done = theirs.last;
+        }
+      }
+      if (done < range.last) {
+        left.add(new Range(range.server, done + 1, range.last));
       }
     }
-    return text.toString();
+    return new GtidSet(left.toArray(Range[]::new));
   }
 
   /** What is in either. */
   public GtidSet union(GtidSet other) {
     GtidSet both = this;
-    for (int i = 0; i < other.servers.length; i++) {
-      if (other.last[i] > both.lastOf(other.servers[i])) {
-        both = both.upTo(other.servers[i], other.last[i]);
-      }
+    for (Range range : other.ranges) {
+      both = both.plus(range);
     }
     return both;
   }
 
   /** What is in both. */
   public GtidSet intersection(GtidSet other) {
-    GtidSet common = EMPTY;
-    for (int i = 0; i < servers.length; i++) {
-      long number = Math.min(last[i], other.lastOf(servers[i]));
-      if (number > 0) {
-        common = common.upTo(servers[i], number);
-      }
-    }
-    return common;
+    return minus(minus(other));
   }
 
-  /** With one more transaction, the next of its server. */
+  /** With one more transaction. */
   GtidSet with(Gtid gtid) {
-    check(
-        gtid.number() == lastOf(gtid.server()) + 1,
-        "%s does not follow %s",
-        gtid,
-        this); // a hole could not be told from what is there
-    return upTo(gtid.server(), gtid.number());
+    check(!contains(gtid), "%s is already in %s", gtid, this);
+    return plus(new Range(gtid.server(), gtid.number(), gtid.number()));
   }
 
-  private GtidSet upTo(String server, long number) {
-    int place = Arrays.binarySearch(servers, server);
-    if (place >= 0) {
-      long[] next = last.clone();
-      next[place] = number;
-      return new GtidSet(servers, next);
+  private GtidSet plus(Range added) {
+    int from = 0;
+    while (from < ranges.length && ranges[from].precedes(added)) {
+      from++;
     }
-    int added = -place - 1;
-    String[] names = new String[servers.length + 1];
-    System.arraycopy(servers, 0, names, 0, added);
-    System.arraycopy(servers, added, names, added + 1, servers.length - added);
-    names[added] = server;
-    long[] next = new long[names.length];
-    System.arraycopy(last, 0, next, 0, added);
-    System.arraycopy(last, added, next, added + 1, last.length - added);
-    next[added] = number;
-    return new GtidSet(names, next);
+    int to = from;
+    long first = added.first;
+    long last = added.last;
+    for (; to < ranges.length && !added.precedes(ranges[to]); to++) {
+      first = Math.min(first, ranges[to].first);
+      last = Math.max(last, ranges[to].last);
+    }
+    Range[] next = Arrays.copyOf(ranges, ranges.length - (to - from) + 1);
+    next[from] = new Range(added.server, first, last);
+    System.arraycopy(ranges, to, next, from + 1, ranges.length - to);
+    return new GtidSet(next);
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof GtidSet set
-        && Arrays.equals(set.servers, servers)
-        && Arrays.equals(set.last, last);
+    return other instanceof GtidSet set && Arrays.equals(set.ranges, ranges);
   }
 
   @Override
   public int hashCode() {
-    return 31 * Arrays.hashCode(servers) + Arrays.hashCode(last);
+    return Arrays.hashCode(ranges);
   }
 
-  /** As MySQL writes it: {@code mysql-0:1-100,mysql-1:1-7}. */
+  /** As MySQL writes it: {@code mysql-0:1-100:102,mysql-1:1}. */
+  public String text() {
+    return text(false);
+  }
+
+  /**
+   * As {@link #text}, but with {@code 1-1} for a server's first transaction alone. It is traced.
+   */
   @Override
   public String toString() {
+    return text(true);
+  }
+
+  private String text(boolean isFirstARange) {
     StringBuilder text = new StringBuilder();
-    for (int i = 0; i < servers.length; i++) {
-      text.append(i == 0 ? "" : ",").append(servers[i]).append(FIRST).append(last[i]);
+    for (int i = 0; i < ranges.length; i++) {
+      Range range = ranges[i];
+      if (i == 0 || !range.server.equals(ranges[i - 1].server)) {
+        text.append(i == 0 ? "" : ",").append(range.server);
+      }
+      text.append(':').append(range.first);
+      if (range.last > range.first || (isFirstARange && range.first == 1)) {
+        text.append('-').append(range.last);
+      }
     }
     return text.toString();
   }

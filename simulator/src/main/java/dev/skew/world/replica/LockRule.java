@@ -21,6 +21,7 @@ final class LockRule {
 
   private final ServerContext context;
   private final Connections connections;
+  private final MetadataRule metadata;
 
   /** By timer number, in the order of arrival. */
   private final Map<Long, Wait> waits = new LinkedHashMap<>();
@@ -29,7 +30,8 @@ final class LockRule {
   private @Nullable Connection holder;
   private double rowRatio;
 
-  LockRule(ServerContext context) {
+  LockRule(ServerContext context, MetadataRule metadata) {
+    this.metadata = metadata;
     this.context = context;
     this.connections = context.connections;
   }
@@ -42,8 +44,9 @@ final class LockRule {
       return;
     }
     holder = connection;
+    metadata.setHeld(true);
     rowRatio = ratio;
-    context.note(new ReplicaEvent.TransactionBegan(context.self, connection.id));
+    context.note(new ReplicaEvent.TransactionBegan(context.self, connection.id, ratio > 0));
     context.setTimer(ReplicaTimer.Kind.WAIT_TIMEOUT, connection.id, connection.waitTimeoutNanos);
   }
 
@@ -54,6 +57,7 @@ final class LockRule {
     }
     connections.close(holder, isRolledBack);
     holder = null;
+    metadata.setHeld(false);
     context.note(new ReplicaEvent.TransactionEnded(context.self, isRolledBack));
     List<Wait> granted = new ArrayList<>(waits.values());
     waits.clear();
@@ -61,6 +65,7 @@ final class LockRule {
       account(wait);
       wait.onGranted().run();
     }
+    metadata.grant();
   }
 
   void onWaitTimeout(long thread) {
@@ -91,6 +96,7 @@ final class LockRule {
 
   /** Fails the statement of a thread, if it waits for a lock. */
   void interrupt(long thread) {
+    metadata.interrupt(thread);
     for (Map.Entry<Long, Wait> entry : waits.entrySet()) {
       Wait wait = entry.getValue();
       if (wait.thread() == thread) {
@@ -122,6 +128,6 @@ final class LockRule {
   }
 
   long estimatedBytes() {
-    return waits.size() * 200L;
+    return (waits.size() + metadata.waits().size()) * 200L;
   }
 }

@@ -37,6 +37,10 @@ public final class MysqlNode {
   private final LeakRule leak;
   private final StatementRule statements;
   private final AdminRule admin;
+  private final MetadataRule metadata;
+  private final SemiSyncRule semiSync;
+  private final ConfigRule config;
+  private final ServerView.Rules rules;
   private boolean started;
 
   /**
@@ -61,17 +65,24 @@ public final class MysqlNode {
   private MysqlNode(ServerContext context) {
     this.context = context;
     this.state = context.state();
-    this.locks = new LockRule(context);
+    this.metadata = new MetadataRule(context);
+    this.semiSync = new SemiSyncRule(context, state);
+    this.locks = new LockRule(context, metadata);
     this.leak = new LeakRule(context, state);
-    this.commits = new CommitRule(context, state);
+    this.commits = new CommitRule(context, state, semiSync);
     this.reads = new ReadRule(context, state);
-    this.dumps = new DumpRule(context, state);
-    this.applier = new ApplierRule(context, state, commits, locks);
+    this.dumps = new DumpRule(context, state, semiSync);
+    this.applier = new ApplierRule(context, state, commits, locks, metadata);
     this.receiver = new ReceiverRule(context, state, applier);
-    this.takeover = new TakeoverRule(context, state, receiver, applier);
+    this.takeover = new TakeoverRule(context, state, receiver, applier, semiSync);
     this.demotion = new DemoteRule(context, state, commits);
     this.clone = new CloneRule(context, state, commits, dumps, receiver, applier);
-    this.statements = new StatementRule(context, state, locks, commits, reads);
+    this.statements = new StatementRule(context, state, locks, commits, reads, metadata);
+    this.config = new ConfigRule(context, state, demotion, semiSync);
+    SessionRule sessions = new SessionRule(context, state, locks, metadata, commits);
+    this.rules =
+        new ServerView.Rules(
+            locks, metadata, receiver, applier, dumps, semiSync, sessions, commits);
     this.admin =
         new AdminRule(
             context,
@@ -83,7 +94,21 @@ public final class MysqlNode {
             receiver,
             applier,
             new SourceRule(context, state, receiver, applier, takeover),
-            clone);
+            clone,
+            config,
+            sessions);
+  }
+
+  /**
+   * Replaces the option file, which is read at the start. At first it has {@code super_read_only}
+   * on a replica, and nothing on the primary.
+   *
+   * @param options in the units that MySQL displays
+   */
+  public void configure(Map<ServerVariable, Long> options) {
+    check(!started, "%s has already read its option file", context.self);
+    state.configuration.file.clear();
+    state.configuration.file.putAll(options);
   }
 
   /**
@@ -108,7 +133,7 @@ public final class MysqlNode {
       context.counters.add(ServerCounter.BYTES_RECEIVED, received.message().sizeBytes());
       onReceived(received.from(), received.message());
     } else if (input instanceof ReplicaInput.Persisted persisted) {
-      onPersisted(persisted.index());
+      onCommitted(commits.onPersisted(persisted.index()));
     } else if (input instanceof ReplicaInput.TimerFired fired) {
       onTimer(fired.timer());
     } else if (input instanceof ReplicaInput.Asked asked) {
@@ -123,12 +148,17 @@ public final class MysqlNode {
       dumps.onDisconnected(lost.peer());
       receiver.onDisconnected(lost.peer());
       demotion.onDisconnected(lost.peer());
+    } else if (input instanceof ReplicaInput.Unreachable failed) {
+      receiver.onUnreachable(failed.peer());
     } else if (input instanceof ReplicaInput.DiskFull full) {
       commits.onDiskFull(full.index());
     } else if (input instanceof ReplicaInput.Started) {
       onStarted();
     } else {
       throw new AssertionError("unknown input " + input);
+    }
+    if (commits.canCommit()) {
+      onCommitted(commits.commit());
     }
     return context.takeEffects();
   }
@@ -137,6 +167,7 @@ public final class MysqlNode {
     check(!started, "%s was started twice in one life", context.self);
     started = true;
     context.startedNanos = context.localNanos();
+    config.load();
     clone.abortStatement();
     if (state.rebuilding) {
       clone.onRebuild();
@@ -151,8 +182,7 @@ public final class MysqlNode {
     applier.start();
   }
 
-  private void onPersisted(long index) {
-    boolean applied = commits.onPersisted(index);
+  private void onCommitted(boolean applied) {
     reads.onCommitted();
     dumps.onCommitted();
     if (applied) {
@@ -165,6 +195,8 @@ public final class MysqlNode {
   private void onReceived(NodeId from, ReplicaMessage message) {
     if (message instanceof ReplicaMessage.BinlogEvents events) {
       receiver.onEvents(events);
+    } else if (message instanceof ReplicaMessage.Acknowledged ack) {
+      dumps.onAcknowledged(from, ack);
     } else if (message instanceof ReplicaMessage.DumpRequest request) {
       dumps.onRequest(from, request);
     } else if (message instanceof ReplicaMessage.DumpStarted start) {
@@ -256,9 +288,10 @@ public final class MysqlNode {
     applier.stop();
     applier.discardRelay();
     demotion.setReadOnly(true);
-    state.sourceIs(source);
+    semiSync.onRoleChanged(false);
+    context.note(new ReplicaEvent.Followed(context.self, source, state.source().orElse(null)));
+    state.provision(source);
     state.member = true;
-    context.note(new ReplicaEvent.Followed(context.self, source));
     startThreads();
   }
 
@@ -277,7 +310,7 @@ public final class MysqlNode {
     applier.discardRelay();
     clone.cancel();
     demotion.setReadOnly(true);
-    state.sourceIs(null);
+    state.removeSource();
     state.member = false;
     context.note(new ReplicaEvent.Left(context.self));
   }
@@ -296,6 +329,10 @@ public final class MysqlNode {
       case LOCK_WAIT -> locks.onLockWaitTimeout(timer.number());
       case WAIT_TIMEOUT -> locks.onWaitTimeout(timer.number());
       case LEAK -> leak.onTimer(timer.number());
+      case CONNECT_TIMEOUT -> receiver.onConnectTimeout(timer.number());
+      case HANDSHAKE -> statements.onHandshake(timer.number());
+      case METADATA_WAIT -> metadata.onTimeout(timer.number());
+      case SEMI_SYNC -> semiSync.onTimer(timer.number());
     }
   }
 
@@ -341,6 +378,16 @@ public final class MysqlNode {
     return state.executed;
   }
 
+  /** What replicas can have: also the transactions that wait for an acknowledgment. */
+  public GtidSet synced() {
+    return state.synced();
+  }
+
+  /** Whether a replica has other rows than the transactions that it lacks can explain. */
+  public boolean differsFrom(MysqlNode replica) {
+    return state.differsFrom(replica.state);
+  }
+
   /**
    * When the newest transaction that it has was committed, by the clock of the server that
    * committed it first, in nanoseconds since the Unix epoch ({@code
@@ -379,7 +426,7 @@ public final class MysqlNode {
 
   /** Its counters, variables, threads, locks and files at a virtual time. */
   public ServerView view(long nowNanos) {
-    return new ServerView(context, state, locks, receiver, applier, nowNanos);
+    return new ServerView(context, state, rules, nowNanos);
   }
 
   /** Estimated heap of rows, logs and waiting requests. */

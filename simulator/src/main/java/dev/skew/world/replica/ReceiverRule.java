@@ -10,12 +10,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The receiver, or I/O thread: asks the source for its log and hands what comes to the relay log
  * (manual 17.2.3, 17.2.4). It dials again when the connection breaks, when a piece is missing, or
- * when the source has been silent for {@code replica_net_timeout}; an error 1236 stops it.
+ * when the source has been silent for {@code replica_net_timeout}; an error 1236 stops it. The
+ * first attempt is immediate. Each lasts for at most that timeout, and the next one follows {@code
+ * SOURCE_CONNECT_RETRY} after its failure.
  *
  * <p>A process that starts has an empty relay log and fetches from where its tables stand ({@code
  * relay_log_recovery = ON}, manual 17.4.2).
  */
 final class ReceiverRule {
+
+  private static final int ETIMEDOUT = 110;
+  private static final int ECONNREFUSED = 111;
+
+  /** A connection that takes longer to fail was not refused; its packets were lost. */
+  private static final long REFUSAL_NANOS = 900 * SimTime.MILLISECOND;
 
   private final ServerContext context;
   private final ServerState state;
@@ -31,6 +39,15 @@ final class ReceiverRule {
 
   /** Whether an attempt to connect has gone unanswered since the last connection. */
   private boolean isRetrying;
+
+  private boolean isReconnecting;
+  private boolean isSemiSync;
+  private int failedAttempts;
+  private long requestedNanos;
+  private long errorWallNanos;
+
+  /** Whether an attempt is under way; it is not tracked under the legacy protocol. */
+  private boolean isAttempting;
 
   ReceiverRule(ServerContext context, ServerState state, ApplierRule applier) {
     this.context = context;
@@ -50,6 +67,14 @@ final class ReceiverRule {
     lastError = SqlError.NONE;
   }
 
+  long errorWallNanos() {
+    return errorWallNanos;
+  }
+
+  boolean isSemiSync() {
+    return isSemiSync && io != IoState.NO;
+  }
+
   /** The last error, or a failure to reach the source. */
   SqlError reportedError() {
     return io == IoState.CONNECTING && isRetrying && lastError.code() == 0
@@ -64,7 +89,8 @@ final class ReceiverRule {
   ServerThread.@Nullable State threadState() {
     return switch (io) {
       case NO -> null;
-      case CONNECTING -> ServerThread.State.CONNECTING;
+      case CONNECTING ->
+          isReconnecting ? ServerThread.State.RECONNECTING : ServerThread.State.CONNECTING;
       case YES -> ServerThread.State.RECEIVING;
     };
   }
@@ -79,8 +105,15 @@ final class ReceiverRule {
     if (io == IoState.NO && state.source().isPresent()) {
       lastError = SqlError.NONE;
       isRetrying = false;
+      isReconnecting = false;
+      failedAttempts = 0;
+      isSemiSync = context.variable(ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED) == 1;
       sinceNanos = context.localNanos();
-      connect();
+      if (state.channel.user().isEmpty()) {
+        stopped(SqlError.emptyUser());
+      } else {
+        connect();
+      }
     }
   }
 
@@ -98,6 +131,7 @@ final class ReceiverRule {
     }
     io = IoState.YES;
     messages = 0;
+    failedAttempts = 0;
     lastError = SqlError.NONE;
     isRetrying = false;
     lastConnected = state.source().orElse(null);
@@ -108,7 +142,7 @@ final class ReceiverRule {
     lastHeardNanos = context.localNanos();
     context.setTimer(
         ReplicaTimer.Kind.SILENCE, session, context.settings.connection().netTimeoutNanos());
-    context.note(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.IO));
+    context.note(new ReplicaEvent.ThreadStarted(context.self, ReplicaThread.IO, lastConnected));
   }
 
   void onEvents(BinlogEvents events) {
@@ -116,33 +150,68 @@ final class ReceiverRule {
       return;
     }
     if (events.number() != ++messages) {
-      lost();
+      lost(false);
       return;
     }
     lastHeardNanos = context.localNanos();
     applier.received(events.transactions(), events.ends(), events.readTo());
+    if (events.ackIndex() > 0) {
+      context.send(
+          lastConnected,
+          new ReplicaMessage.Acknowledged(session, events.ackIndex(), events.readTo()));
+    }
   }
 
   void onRefused(ReplicaMessage.DumpRefused refused) {
     if (io != IoState.CONNECTING || refused.session() != session) {
       return;
     }
-    if (refused.error().isConnectError()) {
-      lastError = refused.error();
-    } else {
+    if (!refused.error().isConnectError()) {
       stopped(refused.error());
+    } else if (isAttempting) {
+      failAttempt(refused.error());
+    } else {
+      lastError = refused.error();
+      errorWallNanos = context.wallNanos();
     }
+  }
+
+  void onUnreachable(NodeId peer) {
+    if (io != IoState.CONNECTING || !isAttempting || !peer.equals(source())) {
+      return;
+    }
+    if (context.localNanos() - requestedNanos < REFUSAL_NANOS) {
+      failAttempt(SqlError.cannotConnect(peer.name(), ECONNREFUSED));
+    } else {
+      request();
+    }
+  }
+
+  void onConnectTimeout(long number) {
+    if (io == IoState.CONNECTING && number == session) {
+      context.send(source(), new ReplicaMessage.DumpClosed(session));
+      failAttempt(SqlError.cannotConnect(source().name(), ETIMEDOUT));
+    }
+  }
+
+  private void failAttempt(SqlError cause) {
+    isAttempting = false;
+    lastError = cause.ofAttempt(isReconnecting, state.channel, source().name(), ++failedAttempts);
+    errorWallNanos = context.wallNanos();
+    context.note(new ReplicaEvent.ConnectFailed(context.self, source(), lastError));
+    session = context.nextSession();
+    context.setTimer(ReplicaTimer.Kind.RETRY, session, state.channel.retryNanos());
   }
 
   void onEnded(long number) {
     if (io == IoState.YES && number == session) {
-      lost();
+      lost(false);
     }
   }
 
   void onDisconnected(NodeId peer) {
     if (io == IoState.YES && state.source().filter(peer::equals).isPresent()) {
-      lost();
+      lost(false);
     }
   }
 
@@ -161,30 +230,51 @@ final class ReceiverRule {
     long timeout = context.settings.connection().netTimeoutNanos();
     long silent = context.localNanos() - lastHeardNanos;
     if (silent >= timeout) {
-      lost();
+      lost(true);
     } else {
       context.setTimer(ReplicaTimer.Kind.SILENCE, session, timeout - silent);
     }
   }
 
-  private void lost() {
-    state
-        .source()
-        .ifPresent(source -> context.note(new ReplicaEvent.SourceLost(context.self, source)));
+  private void lost(boolean isSilent) {
+    context.note(new ReplicaEvent.SourceLost(context.self, source(), isSilent));
+    isReconnecting = !context.settings.server().legacyProtocol();
     connect();
   }
 
   private void connect() {
     io = IoState.CONNECTING;
     session = context.nextSession();
+    request();
+    isAttempting = !context.settings.server().legacyProtocol();
+    if (isAttempting) {
+      long timeoutNanos = context.settings.connection().netTimeoutNanos();
+      context.setTimer(ReplicaTimer.Kind.CONNECT_TIMEOUT, session, timeoutNanos);
+    } else {
+      context.setTimer(ReplicaTimer.Kind.RETRY, session, state.channel.retryNanos());
+    }
+  }
+
+  private void request() {
+    requestedNanos = context.localNanos();
+    GtidSet had = applier.retrieved();
+    if (!context.settings.server().legacyProtocol()) {
+      had = had.union(state.executed);
+    }
+    LogPosition read = applier.readPosition();
+    LogPosition from = state.position != null && read.file() > 0 ? read : state.position;
     context.send(
-        state.source().orElseThrow(), new ReplicaMessage.DumpRequest(session, applier.retrieved()));
-    context.setTimer(ReplicaTimer.Kind.RETRY, session, context.settings.connection().retryNanos());
+        source(), new ReplicaMessage.DumpRequest(session, had, state.channel, from, isSemiSync));
+  }
+
+  private NodeId source() {
+    return state.source().orElseThrow();
   }
 
   private void stopped(SqlError error) {
     io = IoState.NO;
     lastError = error;
+    errorWallNanos = context.wallNanos();
     context.note(new ReplicaEvent.ThreadStopped(context.self, ReplicaThread.IO, error));
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.kernel.Reason;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /** What a server puts on record. */
 public sealed interface ReplicaEvent extends TraceEvent {
@@ -53,8 +54,13 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A thread runs: of a receiver, it is connected. */
-  record ThreadStarted(NodeId node, ReplicaThread thread) implements ReplicaEvent {
+  /** A thread runs: of a receiver, it is connected to the source. */
+  record ThreadStarted(NodeId node, ReplicaThread thread, @Nullable NodeId source)
+      implements ReplicaEvent {
+
+    public ThreadStarted(NodeId node, ReplicaThread thread) {
+      this(node, thread, null);
+    }
 
     @Override
     public String kind() {
@@ -82,8 +88,12 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A receiver lost its source and dials again. */
-  record SourceLost(NodeId node, NodeId source) implements ReplicaEvent {
+  /** A receiver lost its source and dials again; after a timeout if the source was silent. */
+  record SourceLost(NodeId node, NodeId source, boolean isSilent) implements ReplicaEvent {
+
+    public SourceLost(NodeId node, NodeId source) {
+      this(node, source, false);
+    }
 
     @Override
     public String kind() {
@@ -134,7 +144,11 @@ public sealed interface ReplicaEvent extends TraceEvent {
   }
 
   /** A server replicates from another one now. */
-  record Followed(NodeId node, NodeId source) implements ReplicaEvent {
+  record Followed(NodeId node, NodeId source, @Nullable NodeId former) implements ReplicaEvent {
+
+    public Followed(NodeId node, NodeId source) {
+      this(node, source, null);
+    }
 
     @Override
     public String kind() {
@@ -250,8 +264,12 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
-  /** A client has locked rows and gone idle. */
-  record TransactionBegan(NodeId node, long thread) implements ReplicaEvent {
+  /** A client has begun a transaction and gone idle. */
+  record TransactionBegan(NodeId node, long thread, boolean locksRows) implements ReplicaEvent {
+
+    public TransactionBegan(NodeId node, long thread) {
+      this(node, thread, true);
+    }
 
     @Override
     public String kind() {
@@ -343,6 +361,113 @@ public sealed interface ReplicaEvent extends TraceEvent {
     @Override
     public void describe(TraceFields fields) {
       fields.put("node", node.name()).put("donor", donor.name());
+    }
+  }
+
+  /** A receiver's attempt to connect has failed. It will try again. */
+  record ConnectFailed(NodeId node, NodeId source, SqlError error) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "replica-connect-failed";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("source", source.name()).put("code", error.code());
+    }
+  }
+
+  /** A worker could not apply a transaction, which stops the applier. */
+  record WorkerFailed(NodeId node, SqlError error) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "replica-worker-failed";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("code", error.code());
+    }
+  }
+
+  /** A source has timed out waiting for an acknowledgment, or a replica has caught up since. */
+  record SemiSyncSwitched(
+      NodeId node, boolean isOn, LogPosition waitedFor, LogPosition acknowledged)
+      implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "semi-sync-switched";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("on", isOn);
+    }
+  }
+
+  /** {@code ALTER TABLE} has ended, with or without an error. */
+  record AlterEnded(NodeId node, SqlError error) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "alter-table-ended";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("code", error.code());
+    }
+  }
+
+  /** A server committed a heartbeat or an administrator's transaction. */
+  record AdminCommitted(NodeId node, Gtid gtid) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "admin-transaction-committed";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("gtid", gtid.toString());
+    }
+  }
+
+  /** An administrator has changed a row or skipped a transaction. */
+  record DataEdited(NodeId node) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "data-edited";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name());
+    }
+  }
+
+  /** A plugin was installed or uninstalled. */
+  record PluginSet(NodeId node, Plugin plugin, boolean isInstalled) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "plugin-set";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("plugin", plugin.label()).put("installed", isInstalled);
+    }
+  }
+
+  /** An administrator stored a variable for later starts. */
+  record VariablePersisted(NodeId node, ServerVariable variable, long value)
+      implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "variable-persisted";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("variable", variable.label()).put("value", value);
     }
   }
 }

@@ -35,4 +35,7 @@ public sealed interface ReplicaInput {
 
   /** The connection from or to another server broke. */
   record Disconnected(NodeId peer) implements ReplicaInput {}
+
+  /** A connection to another server could not be opened, or was reset. */
+  record Unreachable(NodeId peer) implements ReplicaInput {}
 }

@@ -5,6 +5,7 @@ import dev.skew.world.network.WireMessage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What servers say to each other. */
 public sealed interface ReplicaMessage extends WireMessage {
@@ -33,8 +34,27 @@ public sealed interface ReplicaMessage extends WireMessage {
    * {@code COM_BINLOG_DUMP_GTID}: send me your log from here on.
    *
    * @param had what the replica has executed or received
+   * @param channel what it logs in with
+   * @param from where to start; null to find that by {@code had}
+   * @param isSemiSync whether the replica acknowledges what it receives
    */
-  record DumpRequest(long session, GtidSet had) implements ReplicaMessage {
+  record DumpRequest(
+      long session,
+      GtidSet had,
+      SourceChannel channel,
+      @Nullable LogPosition from,
+      boolean isSemiSync)
+      implements ReplicaMessage {
+
+    /** The request of an asynchronous replica with valid credentials and auto-position. */
+    public DumpRequest(long session, GtidSet had) {
+      this(
+          session,
+          had,
+          new SourceChannel(Account.REPL.label(), true, true, true, false, 0),
+          null,
+          false);
+    }
 
     @Override
     public String kind() {
@@ -44,6 +64,20 @@ public sealed interface ReplicaMessage extends WireMessage {
     @Override
     public void describe(TraceFields fields) {
       fields.put("session", session).put("had", had.toString());
+    }
+  }
+
+  /** A semisynchronous replica has the source's log up to here in its relay log. */
+  record Acknowledged(long session, long index, LogPosition position) implements ReplicaMessage {
+
+    @Override
+    public String kind() {
+      return "binlog-acknowledged";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("session", session).put("index", index);
     }
   }
 
@@ -118,18 +152,29 @@ public sealed interface ReplicaMessage extends WireMessage {
    * @param number counts the messages of the stream from 1: a piece that got lost shows
    * @param ends where each transaction ends in the source's log
    * @param readTo how far the source has read its log, including what it skipped
+   * @param ackIndex the place in the source's log to acknowledge; 0 for none
    */
   record BinlogEvents(
       long session,
       long number,
       List<LoggedTransaction> transactions,
       List<LogPosition> ends,
-      LogPosition readTo)
+      LogPosition readTo,
+      long ackIndex)
       implements ReplicaMessage {
 
     public BinlogEvents {
       transactions = List.copyOf(transactions);
       ends = List.copyOf(ends);
+    }
+
+    public BinlogEvents(
+        long session,
+        long number,
+        List<LoggedTransaction> transactions,
+        List<LogPosition> ends,
+        LogPosition readTo) {
+      this(session, number, transactions, ends, readTo, 0);
     }
 
     public BinlogEvents(long session, long number, List<LoggedTransaction> transactions) {
@@ -258,8 +303,13 @@ public sealed interface ReplicaMessage extends WireMessage {
   }
 
   /** Everything, as of one transaction. */
-  record CloneData(long session, Map<String, String> rows, GtidSet executed, int bytes)
+  record CloneData(
+      long session, Map<String, String> rows, GtidSet executed, int bytes, ClonedTables tables)
       implements ReplicaMessage {
+
+    public CloneData(long session, Map<String, String> rows, GtidSet executed, int bytes) {
+      this(session, rows, executed, bytes, ClonedTables.EMPTY);
+    }
 
     @Override
     public String kind() {

@@ -51,13 +51,42 @@ public record ReplicaSettings(
    * @param waitTimeoutNanos {@code wait_timeout}
    * @param lockWaitTimeoutNanos {@code innodb_lock_wait_timeout}
    * @param longQueryNanos {@code long_query_time}
+   * @param managedConfiguration whether {@code read_only} survives a restart without {@code SET
+   *     PERSIST}, and a channel always has its credentials and position
+   * @param legacyProtocol whether connections have no handshake, attempts to connect are not
+   *     counted, and errors have short texts
+   * @param semiSync whether the replica set starts semisynchronous
+   * @param semiSyncTimeoutNanos {@code rpl_semi_sync_source_timeout}
    */
   public record Server(
       int maxConnections,
       long connectionLifetimeNanos,
       long waitTimeoutNanos,
       long lockWaitTimeoutNanos,
-      long longQueryNanos) {
+      long longQueryNanos,
+      boolean managedConfiguration,
+      boolean legacyProtocol,
+      boolean semiSync,
+      long semiSyncTimeoutNanos) {
+
+    /** An asynchronous server with managed configuration and the legacy protocol. */
+    public Server(
+        int maxConnections,
+        long connectionLifetimeNanos,
+        long waitTimeoutNanos,
+        long lockWaitTimeoutNanos,
+        long longQueryNanos) {
+      this(
+          maxConnections,
+          connectionLifetimeNanos,
+          waitTimeoutNanos,
+          lockWaitTimeoutNanos,
+          longQueryNanos,
+          true,
+          true,
+          false,
+          10 * SimTime.SECOND);
+    }
 
     static final Server UNLIMITED =
         new Server(

@@ -32,6 +32,14 @@ public record ReplicaTimer(Kind kind, long number) {
     /** The connection of an open transaction has been idle for too long. */
     WAIT_TIMEOUT,
     /** The leaking client opens another connection. */
-    LEAK
+    LEAK,
+    /** A receiver's attempt to connect has got no answer. */
+    CONNECT_TIMEOUT,
+    /** The server accepts a new connection. */
+    HANDSHAKE,
+    /** A statement has waited too long for the metadata lock. */
+    METADATA_WAIT,
+    /** A commit may have waited too long for an acknowledgment. */
+    SEMI_SYNC
   }
 }

@@ -29,6 +29,9 @@ final class ServerContext {
   /** {@code clone_valid_donor_list}. */
   String donors = "";
 
+  /** Whether {@code caching_sha2_password} has seen the replication user's password. */
+  boolean isPasswordCached;
+
   private final ServerState state;
   private final Map<ServerVariable, Long> variables = new EnumMap<>(ServerVariable.class);
 
@@ -67,12 +70,28 @@ final class ServerContext {
     this.state = state;
     this.lastSession = lastSession;
     this.connections = new Connections(this, state);
+    for (ServerVariable variable : ServerVariable.values()) {
+      variables.put(variable, defaultOf(variable));
+    }
+  }
+
+  /** The value without an option file; times are in nanoseconds. */
+  long defaultOf(ServerVariable variable) {
     ReplicaSettings.Server server = settings.server();
-    variables.put(ServerVariable.MAX_CONNECTIONS, (long) server.maxConnections());
-    variables.put(ServerVariable.WAIT_TIMEOUT, server.waitTimeoutNanos());
-    variables.put(ServerVariable.INNODB_LOCK_WAIT_TIMEOUT, server.lockWaitTimeoutNanos());
-    variables.put(ServerVariable.LONG_QUERY_TIME, server.longQueryNanos());
-    variables.put(ServerVariable.BINLOG_EXPIRE_LOGS_SECONDS, settings.log().retentionNanos());
+    return switch (variable) {
+      case MAX_CONNECTIONS -> server.maxConnections();
+      case WAIT_TIMEOUT -> server.waitTimeoutNanos();
+      case INNODB_LOCK_WAIT_TIMEOUT -> server.lockWaitTimeoutNanos();
+      case LONG_QUERY_TIME -> server.longQueryNanos();
+      case BINLOG_EXPIRE_LOGS_SECONDS -> settings.log().retentionNanos();
+      case LOCK_WAIT_TIMEOUT -> MetadataRule.NO_TIMEOUT_NANOS;
+      case RPL_SEMI_SYNC_SOURCE_TIMEOUT -> server.semiSyncTimeoutNanos();
+      case READ_ONLY,
+          SUPER_READ_ONLY,
+          RPL_SEMI_SYNC_SOURCE_ENABLED,
+          RPL_SEMI_SYNC_REPLICA_ENABLED ->
+          0;
+    };
   }
 
   ServerContext nextLife() {
@@ -85,7 +104,11 @@ final class ServerContext {
 
   /** The current value; times are in nanoseconds. */
   long variable(ServerVariable variable) {
-    return Objects.requireNonNull(variables.get(variable));
+    return switch (variable) {
+      case READ_ONLY -> state.readOnly ? 1 : 0;
+      case SUPER_READ_ONLY -> state.isSuperReadOnly() ? 1 : 0;
+      default -> Objects.requireNonNull(variables.get(variable));
+    };
   }
 
   void setVariable(ServerVariable variable, long value) {

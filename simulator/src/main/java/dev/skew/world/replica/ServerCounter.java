@@ -47,5 +47,18 @@ public enum ServerCounter {
 
   LOCK_WAITS,
   LOCK_WAIT_MILLIS,
-  MAX_LOCK_WAIT_MILLIS
+  MAX_LOCK_WAIT_MILLIS,
+
+  /** Connection attempts whose client left before the handshake. */
+  CONNECTS_ABORTED,
+
+  /** Commits with and without an acknowledgment, and fallbacks to asynchronous replication. */
+  SEMI_SYNC_YES_TX,
+  SEMI_SYNC_NO_TX,
+  SEMI_SYNC_NO_TIMES,
+
+  /** Acknowledgments that were requested. */
+  SEMI_SYNC_NET_WAITS,
+  SEMI_SYNC_TX_WAITS,
+  SEMI_SYNC_TX_WAIT_MICROS
 }

@@ -1,8 +1,10 @@
 package dev.skew.world.replica;
 
 import dev.skew.kernel.TraceFields;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Administrative statements, and the actions of clients that are not part of a workload. */
@@ -28,8 +30,32 @@ public sealed interface ServerOrder extends WireMessage {
   /** The same for every connection of an account. */
   record KillAll(Account account, boolean isQueryOnly) implements ServerOrder {}
 
-  /** {@code SET GLOBAL}; times are in seconds. */
-  record SetVariable(ServerVariable variable, long value) implements ServerOrder {}
+  /** Whether a variable is set for the running process, for later ones, or for both. */
+  enum Scope implements Keyword {
+    GLOBAL,
+    PERSIST,
+    PERSIST_ONLY
+  }
+
+  /** {@code SET}; the value is in the unit that MySQL displays. */
+  record SetVariable(ServerVariable variable, long value, Scope scope) implements ServerOrder {
+
+    public SetVariable(ServerVariable variable, long value) {
+      this(variable, value, Scope.GLOBAL);
+    }
+  }
+
+  /** {@code RESET PERSIST}, which does not change the running process. */
+  record ResetPersist(List<ServerVariable> variables) implements ServerOrder {}
+
+  /** {@code INSTALL PLUGIN} or {@code UNINSTALL PLUGIN}. */
+  record SetPlugin(Plugin plugin, boolean isInstalled) implements ServerOrder {}
+
+  /** An administrator's statement; {@link ServerView#adminResult} tells how it ended. */
+  record Execute(AdminStatement statement) implements ServerOrder {}
+
+  /** Replaces a row of the heartbeat table with the current time, if the server is writable. */
+  record WriteHeartbeat(int serverId) implements ServerOrder {}
 
   /** {@code ALTER USER ... ACCOUNT LOCK} or {@code UNLOCK}. */
   record LockAccount(Account account, boolean isLocked) implements ServerOrder {}
@@ -43,7 +69,7 @@ public sealed interface ServerOrder extends WireMessage {
   /** A client opens a connection at each interval and closes none; at 0 it exits. */
   record Leak(long intervalNanos) implements ServerOrder {}
 
-  /** A client takes shared locks on a share of the rows, and then goes idle. */
+  /** A client takes shared locks on a share of the rows, which may be 0, and goes idle. */
   record BeginTransaction(double rowRatio) implements ServerOrder {}
 
   /** That client commits and disconnects. */
@@ -51,6 +77,16 @@ public sealed interface ServerOrder extends WireMessage {
 
   /** {@code CHANGE REPLICATION SOURCE TO SOURCE_HOST}, which starts no thread. */
   record ChangeSource(NodeId source) implements ServerOrder {}
+
+  /**
+   * The same with any options.
+   *
+   * @param source null to keep it
+   * @param position {@code SOURCE_LOG_FILE} and {@code SOURCE_LOG_POS}; null if they are not given
+   */
+  record ChangeChannel(
+      @Nullable NodeId source, SourceChannel channel, @Nullable LogPosition position)
+      implements ServerOrder {}
 
   /** {@code RESET REPLICA}; with {@code ALL}, the server also forgets its source. */
   record ResetReplica(boolean isAll) implements ServerOrder {}

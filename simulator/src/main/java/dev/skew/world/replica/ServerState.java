@@ -1,10 +1,15 @@
 package dev.skew.world.replica;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.topology.NodeId;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What a server knows beyond its threads, and what of it survives a crash: all of this does. */
@@ -12,6 +17,10 @@ final class ServerState {
 
   final BinaryLog log;
   final Table table = new Table();
+  final Configuration configuration;
+
+  /** The heartbeat table: by {@code server_id}, when that server last wrote, by its clock. */
+  final SortedMap<Integer, Long> heartbeats = new TreeMap<>();
 
   /** The accounts that cannot connect. */
   final Set<Account> lockedAccounts = EnumSet.noneOf(Account.class);
@@ -22,10 +31,13 @@ final class ServerState {
   /** The log is committed up to here. */
   long committedIndex;
 
-  /** {@code super_read_only}, as by {@code SET PERSIST}. */
+  /** The log is on disk, and sent to replicas, up to here. */
+  long syncedIndex;
+
+  /** {@code read_only}. */
   boolean readOnly;
 
-  /** Whether only {@code read_only} is on, without {@code super_read_only}. Lost at a restart. */
+  /** Whether only {@code read_only} is on, without {@code super_read_only}. */
   boolean isAdministratorExempt;
 
   /** The latest {@code CLONE INSTANCE}. */
@@ -43,13 +55,25 @@ final class ServerState {
   /** {@code SOURCE_DELAY}. */
   long delayNanos;
 
+  SourceChannel channel;
+
+  /** Where the receiver resumes in the source's log; null if it is found by GTID. */
+  @Nullable LogPosition position;
+
+  private final ReplicaSettings settings;
   private @Nullable NodeId source;
 
   ServerState(ReplicaSettings settings, @Nullable NodeId source) {
     this.log = new BinaryLog(settings.log());
     this.delayNanos = settings.delayNanos();
-    this.source = source;
+    this.settings = settings;
     this.readOnly = source != null;
+    this.configuration = new Configuration(settings.server(), source != null);
+    this.channel = SourceChannel.complete(settings);
+    this.source = source;
+    if (source == null) {
+      removeSource();
+    }
   }
 
   /**
@@ -68,12 +92,83 @@ final class ServerState {
     source = now;
   }
 
+  /** Sets up the whole channel, as a failover tool does. */
+  void provision(NodeId now) {
+    source = now;
+    channel = SourceChannel.complete(settings);
+    position = null;
+  }
+
+  /** {@code RESET REPLICA ALL} also removes the credentials and auto-position. */
+  void removeSource() {
+    source = null;
+    if (!settings.server().managedConfiguration()) {
+      channel = SourceChannel.UNSET;
+      position = LogPosition.UNKNOWN;
+    }
+  }
+
+  boolean isSuperReadOnly() {
+    return readOnly && !isAdministratorExempt;
+  }
+
+  /** The next transaction of the log is on disk. */
+  void syncNext() {
+    log.commit(++syncedIndex);
+  }
+
   /** Commits the next transaction of the log. */
   void commitNext() {
+    check(committedIndex < syncedIndex, "transaction %d is not on disk", committedIndex + 1);
     LoggedTransaction transaction = log.at(++committedIndex);
     executed = executed.with(transaction.gtid());
-    log.commit(committedIndex);
-    table.commit(transaction.change(), transaction.bytes());
+    apply(transaction.change(), transaction.wallNanos(), transaction.bytes());
+  }
+
+  void apply(RowChange change, long wallNanos, int bytes) {
+    if (change.target() == RowChange.Target.KV) {
+      table.commit(change, bytes);
+    } else if (change.target() == RowChange.Target.HEARTBEAT) {
+      heartbeats.compute(
+          Integer.valueOf(change.key()),
+          (id, former) -> change.value() == null ? null : Long.valueOf(wallNanos));
+    }
+  }
+
+  boolean has(RowChange.Target target, String key) {
+    return target == RowChange.Target.KV
+        ? table.has(key)
+        : heartbeats.containsKey(Integer.valueOf(key));
+  }
+
+  /** What replicas can have: the committed transactions and those that await an acknowledgment. */
+  GtidSet synced() {
+    GtidSet synced = executed;
+    for (long index = committedIndex + 1; index <= syncedIndex; index++) {
+      synced = synced.with(log.at(index).gtid());
+    }
+    return synced;
+  }
+
+  /**
+   * Whether a replica's rows differ in a way that its missing transactions do not explain. It is
+   * false if some of those are purged, because it cannot be told then.
+   */
+  boolean differsFrom(ServerState replica) {
+    Set<String> inFlight = new HashSet<>(); // never iterated
+    long missing = synced().countOutside(replica.executed);
+    for (long index = syncedIndex; missing > 0 || index > committedIndex; index--) {
+      if (log.isEmptyUpTo(index)) {
+        return false;
+      }
+      LoggedTransaction transaction = log.at(index);
+      boolean isMissing = !replica.executed.contains(transaction.gtid());
+      missing -= isMissing ? 1 : 0;
+      if (isMissing || index > committedIndex) {
+        inFlight.add(transaction.change().key());
+      }
+    }
+    return table.differsFrom(replica.table, inFlight);
   }
 
   /** When the last committed transaction of the log was first committed, by that server's clock. */
@@ -86,8 +181,11 @@ final class ServerState {
   /** Binary log and tables agree after a crash: what the log has is committed (manual 5.4.4). */
   void recover(long survivingIndex) {
     isAdministratorExempt = false;
-    log.truncate(Math.max(survivingIndex, committedIndex));
+    log.truncate(Math.max(survivingIndex, syncedIndex));
     while (committedIndex < log.lastIndex()) {
+      if (syncedIndex == committedIndex) {
+        syncNext();
+      }
       commitNext();
     }
   }
@@ -98,5 +196,8 @@ final class ServerState {
     executed = copy.executed();
     log.restart(copy.executed());
     committedIndex = log.lastIndex();
+    syncedIndex = committedIndex;
+    heartbeats.clear();
+    heartbeats.putAll(copy.tables().heartbeats());
   }
 }

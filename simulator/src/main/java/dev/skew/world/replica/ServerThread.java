@@ -9,15 +9,31 @@ import org.jspecify.annotations.Nullable;
  * @param host of the client; empty for the server's own threads
  * @param nanos since the statement began or the connection became idle
  * @param statement what a client's thread is running
+ * @param sql the text of an administrator's statement; empty for other threads
  */
 public record ServerThread(
-    long id, String user, String host, State state, long nanos, @Nullable Operation statement) {
+    long id,
+    String user,
+    String host,
+    State state,
+    long nanos,
+    @Nullable Operation statement,
+    String sql) {
+
+  /** A thread that runs no administrator's statement. */
+  public ServerThread(
+      long id, String user, String host, State state, long nanos, @Nullable Operation statement) {
+    this(id, user, host, state, nanos, statement, "");
+  }
 
   /** The user of the replication threads. */
   public static final String SYSTEM_USER = "system user";
 
   static final long RECEIVER_ID = 6;
   static final long APPLIER_ID = 7;
+
+  /** The ids up to here are those of the applier's workers and of the shell's session. */
+  static final long LAST_RESERVED_ID = 12;
 
   /** The columns {@code Command} and {@code State}. */
   public enum State {
@@ -31,7 +47,10 @@ public record ServerThread(
     RECEIVING("Connect", "Waiting for source to send event"),
     APPLYING("Query", "Applying batch of row changes (update)"),
     DELAYING("Query", "Waiting until SOURCE_DELAY seconds after source executed event"),
-    DRAINED("Query", "Replica has read all relay log; waiting for more updates");
+    DRAINED("Query", "Replica has read all relay log; waiting for more updates"),
+    RECONNECTING("Connect", "Reconnecting after a failed source event read"),
+    METADATA_LOCK("Query", "Waiting for table metadata lock"),
+    AWAITING_ACK("Query", "Waiting for semi-sync ACK from replica");
 
     private final String command;
     private final String text;

@@ -1,8 +1,12 @@
 package dev.skew.world.replica;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** What {@code SHOW} statements report. It changes nothing, and is valid until the next input. */
 public final class ServerView {
@@ -10,6 +14,21 @@ public final class ServerView {
   /** A statement that waits for the row lock of the {@linkplain #lockHolder open transaction}. */
   public record LockWait(long thread, String key, long nanos) {}
 
+  /** A statement that waits for the table's metadata lock; {@code ALTER TABLE} is exclusive. */
+  public record MetadataWait(long thread, boolean isExclusive, long nanos) {}
+
+  /** The rules of the process. */
+  record Rules(
+      LockRule locks,
+      MetadataRule metadata,
+      ReceiverRule receiver,
+      ApplierRule applier,
+      DumpRule dumps,
+      SemiSyncRule semiSync,
+      SessionRule sessions,
+      CommitRule commits) {}
+
+  private final Rules rules;
   private final ServerContext context;
   private final ServerState state;
   private final LockRule locks;
@@ -17,18 +36,13 @@ public final class ServerView {
   private final ApplierRule applier;
   private final long localNanos;
 
-  ServerView(
-      ServerContext context,
-      ServerState state,
-      LockRule locks,
-      ReceiverRule receiver,
-      ApplierRule applier,
-      long nowNanos) {
+  ServerView(ServerContext context, ServerState state, Rules rules, long nowNanos) {
     this.context = context;
     this.state = state;
-    this.locks = locks;
-    this.receiver = receiver;
-    this.applier = applier;
+    this.rules = rules;
+    this.locks = rules.locks();
+    this.receiver = rules.receiver();
+    this.applier = rules.applier();
     this.localNanos = context.clock.monotonicNanos(nowNanos);
   }
 
@@ -44,13 +58,90 @@ public final class ServerView {
     return context.counters.get(counter);
   }
 
-  /** The current value, with times in seconds. A connection limit of 0 means none. */
+  /** The current value, in the unit that MySQL displays. A connection limit of 0 means none. */
   public double variable(ServerVariable variable) {
     return context.variable(variable) / (double) variable.scale();
   }
 
   public boolean isSuperReadOnly() {
-    return state.readOnly && !state.isAdministratorExempt;
+    return state.isSuperReadOnly();
+  }
+
+  /** The variables of {@code mysqld-auto.cnf}, in the order in which they were persisted. */
+  public Map<ServerVariable, Long> persisted() {
+    return Collections.unmodifiableMap(state.configuration.persisted);
+  }
+
+  /** The variables of the option file that the process started with. */
+  public Map<ServerVariable, Long> configured() {
+    return Collections.unmodifiableMap(state.configuration.file);
+  }
+
+  /** Whether the server would be read-only after a restart with this option file. */
+  public boolean restartsReadOnly(Map<ServerVariable, Long> options) {
+    return context.settings.server().managedConfiguration()
+        ? state.readOnly
+        : state.configuration.readOnlyAtStart(options).isOn();
+  }
+
+  public boolean hasPlugin(Plugin plugin) {
+    return state.configuration.plugins.contains(plugin);
+  }
+
+  public SourceChannel channel() {
+    return state.channel;
+  }
+
+  /** The heartbeat table: by {@code server_id}, nanoseconds since the epoch on that server. */
+  public SortedMap<Integer, Long> heartbeats() {
+    return Collections.unmodifiableSortedMap(state.heartbeats);
+  }
+
+  /** {@code Retrieved_Gtid_Set}: what was received since the relay log was last deleted. */
+  public GtidSet received() {
+    return applier.relayed();
+  }
+
+  /** When the receiver's last error happened, if it has one. */
+  public long ioErrorWallNanos() {
+    return receiver.errorWallNanos();
+  }
+
+  /** When the applier's last error happened, if it has one. */
+  public long sqlErrorWallNanos() {
+    return failure().map(ApplierRule.Failure::wallNanos).orElse(0L);
+  }
+
+  /** The cause of the applier's last error. */
+  public SqlError workerError() {
+    return failure().map(ApplierRule.Failure::error).orElse(SqlError.NONE);
+  }
+
+  /** The transaction that has stopped the applier. */
+  public Optional<Gtid> failedGtid() {
+    return failure().map(ApplierRule.Failure::gtid);
+  }
+
+  private Optional<ApplierRule.Failure> failure() {
+    return Optional.ofNullable(applier.failure());
+  }
+
+  public SemiSyncStatus semiSync() {
+    return new SemiSyncStatus(
+        rules.semiSync().isOn(),
+        receiver.isSemiSync(),
+        rules.dumps().semiSyncClients(),
+        state.committedIndex < state.syncedIndex ? 1 : 0);
+  }
+
+  /** How many {@link AdminStatement}s this process has begun. They are numbered from 1. */
+  public long adminStatements() {
+    return rules.sessions().statements();
+  }
+
+  /** How one of the latest {@link AdminStatement}s has ended; empty while it waits. */
+  public Optional<StatementResult> adminResult(long number) {
+    return rules.sessions().result(number);
   }
 
   /** {@code clone_valid_donor_list}. */
@@ -92,14 +183,36 @@ public final class ServerView {
       threads.add(systemThread(ServerThread.APPLIER_ID, applying, applier.sinceNanos()));
     }
     context.connections.live(localNanos).forEach(each -> threads.add(each.describe(localNanos)));
+    if (state.committedIndex < state.syncedIndex) {
+      markCommitLeader(threads);
+    }
     return threads;
+  }
+
+  /** The oldest committing thread waits for the acknowledgment, and the others wait for it. */
+  private static void markCommitLeader(List<ServerThread> threads) {
+    threads.stream()
+        .filter(each -> each.state() == ServerThread.State.COMMITTING)
+        .max(Comparator.comparingLong(ServerThread::nanos))
+        .ifPresent(
+            it ->
+                threads.set(
+                    threads.indexOf(it),
+                    new ServerThread(
+                        it.id(),
+                        it.user(),
+                        it.host(),
+                        ServerThread.State.AWAITING_ACK,
+                        it.nanos(),
+                        it.statement(),
+                        it.sql())));
   }
 
   private ServerThread systemThread(long id, ServerThread.State doing, long sinceNanos) {
     return new ServerThread(id, ServerThread.SYSTEM_USER, "", doing, localNanos - sinceNanos, null);
   }
 
-  /** The idle connection whose transaction holds row locks. */
+  /** The idle connection whose transaction holds the metadata lock, and any row locks. */
   public Optional<ServerThread> lockHolder() {
     return Optional.ofNullable(locks.holder()).map(holder -> holder.describe(localNanos));
   }
@@ -107,6 +220,20 @@ public final class ServerView {
   /** The number of existing rows that it has locked. */
   public long lockedRows() {
     return state.table.rows().keySet().stream().filter(locks::isLocked).count();
+  }
+
+  /** The keys of those rows. */
+  public List<String> lockedKeys() {
+    return state.table.rows().keySet().stream().filter(locks::isLocked).toList();
+  }
+
+  /** In the order of arrival. While there is one, any statement on the table would wait. */
+  public List<MetadataWait> metadataWaits() {
+    return rules.metadata().waits().stream()
+        .map(
+            each ->
+                new MetadataWait(each.thread(), each.isExclusive(), localNanos - each.sinceNanos()))
+        .toList();
   }
 
   public List<LockWait> lockWaits() {
@@ -117,7 +244,12 @@ public final class ServerView {
 
   /** Whether a commit waits for the disk. */
   public boolean isSyncing() {
-    return state.committedIndex < state.log.lastIndex();
+    return state.syncedIndex < state.log.lastIndex();
+  }
+
+  /** Whether a commit waits for disk space. */
+  public boolean isDiskFull() {
+    return rules.commits().isBlocked();
   }
 
   /** The end of each binary log file, oldest first. */

@@ -10,19 +10,50 @@ record SourceRule(
     ApplierRule applier,
     TakeoverRule takeover) {
 
-  void change(NodeId source) {
-    discard();
-    state.sourceIs(source);
-    state.member = true;
-    context.note(new ReplicaEvent.Followed(context.self, source));
+  /**
+   * {@code CHANGE REPLICATION SOURCE TO} (manual 13.4.2.3). It deletes the relay log unless the
+   * applier runs. Without auto-position, a new source is read from the start of its first file.
+   */
+  void change(ServerOrder.ChangeChannel change) {
+    NodeId former = state.source().orElse(null);
+    NodeId source = change.source() == null ? former : change.source();
+    boolean isMoved = source != null && !source.equals(former);
+    if (change.channel().autoPosition()) {
+      state.position = null;
+    } else if (change.position() != null) {
+      state.position = change.position();
+    } else if (isMoved && !context.settings.server().managedConfiguration()) {
+      state.position = LogPosition.UNKNOWN;
+    } else if (state.channel.autoPosition()) {
+      state.position = applier.executedPosition();
+    }
+    if (applier.isRunning() && !context.settings.server().managedConfiguration()) {
+      takeover.abandon();
+      receiver.stop();
+      applier.forgetReadPosition();
+    } else {
+      discard();
+    }
+    state.channel = change.channel();
+    if (change.source() != null) {
+      state.sourceIs(source);
+      state.member = true;
+      context.note(new ReplicaEvent.Followed(context.self, change.source(), former));
+    }
   }
 
   void reset(boolean isAll) {
     discard();
-    if (isAll && state.source().isPresent()) {
-      state.sourceIs(null);
-      state.delayNanos = 0;
-      context.note(new ReplicaEvent.SourceReset(context.self));
+    if (state.position != null) {
+      state.position = LogPosition.UNKNOWN;
+    }
+    if (isAll) {
+      boolean hadSource = state.source().isPresent();
+      state.removeSource();
+      if (hadSource) {
+        state.delayNanos = 0;
+        context.note(new ReplicaEvent.SourceReset(context.self));
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.skew.world.replica;
 
+import dev.skew.kernel.SimTime;
+
 /**
  * An error in the server's own numbers and words.
  *
@@ -32,6 +34,102 @@ public record SqlError(int code, String text) {
             + "'");
   }
 
+  /** {@code ER_DUP_ENTRY} in a client's statement. */
+  static SqlError duplicateEntry(String key) {
+    return new SqlError(1062, "Duplicate entry '" + key + "' for key 'kv.PRIMARY'");
+  }
+
+  /** A row event that its table contradicts, in the words of MySQL 8.0.33. */
+  static SqlError rowEvent(RowChange change, LogPosition end) {
+    boolean isKv = change.target() == RowChange.Target.KV;
+    String table = isKv ? "kv" : "heartbeat";
+    boolean isInsert = change.kind() == RowChange.Kind.INSERT;
+    int code = isInsert ? 1062 : 1032;
+    return new SqlError(
+        code,
+        ("Could not execute %s_rows event on table %s.%s; %s, Error_code: %s; handler error %s;"
+                + " the event's source log %s, end_log_pos %s")
+            .formatted(
+                isInsert ? "Write" : change.kind() == RowChange.Kind.UPDATE ? "Update" : "Delete",
+                isKv ? "app" : "heartbeat",
+                table,
+                isInsert
+                    ? "Duplicate entry '%s' for key '%s.PRIMARY'".formatted(change.key(), table)
+                    : "Can't find record in '" + table + "'",
+                code,
+                isInsert ? "HA_ERR_FOUND_DUPP_KEY" : "HA_ERR_KEY_NOT_FOUND",
+                end.fileName(),
+                end.offset()));
+  }
+
+  /** This error as the applier's worker reports it. */
+  SqlError ofWorker(Gtid gtid, LogPosition end) {
+    return new SqlError(code, workerFailure(gtid, end) + "; " + text);
+  }
+
+  /** This error as {@code SHOW REPLICA STATUS} reports it, which omits the cause. */
+  SqlError ofCoordinator(Gtid gtid, LogPosition end) {
+    return new SqlError(
+        code,
+        "Coordinator stopped because there were error(s) in the worker(s). The most recent failure"
+            + " being: "
+            + workerFailure(gtid, end)
+            + ". See error log and/or performance_schema.replication_applier_status_by_worker table"
+            + " for more details about this failure or others, if any.");
+  }
+
+  private static String workerFailure(Gtid gtid, LogPosition end) {
+    return "Worker 1 failed executing transaction '%s' at source log %s, end_log_pos %s"
+        .formatted(gtid, end.fileName(), end.offset());
+  }
+
+  /** This error as the cause of a receiver's failed attempt to connect. */
+  SqlError ofAttempt(boolean isReconnect, SourceChannel channel, String host, int attempt) {
+    return new SqlError(
+        code,
+        ("Error %s to source '%s@%s:3306'. This was attempt %s/86400, with a delay of %s seconds"
+                + " between attempts. Message: %s")
+            .formatted(
+                isReconnect ? "reconnecting" : "connecting",
+                channel.user(),
+                host,
+                attempt,
+                channel.retryNanos() / SimTime.SECOND,
+                text));
+  }
+
+  /** {@code ER_REPLICA_FATAL_ERROR} of a channel without {@code SOURCE_USER}. */
+  static SqlError emptyUser() {
+    return new SqlError(
+        13117,
+        "Fatal error: Invalid (empty) username when attempting to connect to the source server."
+            + " Connection attempt terminated.");
+  }
+
+  /** {@code ER_ACCESS_DENIED_ERROR}. */
+  static SqlError accessDenied(SourceChannel channel, String host) {
+    return new SqlError(
+        1045,
+        "Access denied for user '%s'@'%s' (using password: %s)"
+            .formatted(channel.user(), host, channel.hasPassword() ? "YES" : "NO"));
+  }
+
+  /** {@code CR_AUTH_PLUGIN_ERR}. */
+  static SqlError insecureConnection() {
+    return new SqlError(
+        2061,
+        "Authentication plugin 'caching_sha2_password' reported error: Authentication requires"
+            + " secure connection.");
+  }
+
+  static SqlError positionAfterEnd() {
+    return fatal("Client requested source to start replication from position > file size");
+  }
+
+  static SqlError positionInsideEvent() {
+    return fatal("bogus data in log event");
+  }
+
   /** A file that a replica asks for by name and position is purged. */
   static SqlError fileGone() {
     return fatal("Could not find first log file name in binary log index file");
@@ -46,7 +144,7 @@ public record SqlError(int code, String text) {
             + " replica is '"
             + sent
             + "', and the missing transactions are '"
-            + purged.textOutside(sent)
+            + purged.minus(sent).text()
             + "'");
   }
 
@@ -88,6 +186,11 @@ public record SqlError(int code, String text) {
     return new SqlError(2003, "Can't connect to MySQL server on '" + host + ":3306'");
   }
 
+  /** The same with the error number of the operating system. */
+  static SqlError cannotConnect(String host, int errno) {
+    return new SqlError(2003, cannotConnect(host).text() + " (" + errno + ")");
+  }
+
   /** {@code ER_LOCK_WAIT_TIMEOUT}. */
   static SqlError lockWaitTimeout() {
     return new SqlError(1205, "Lock wait timeout exceeded; try restarting transaction");
@@ -100,7 +203,7 @@ public record SqlError(int code, String text) {
 
   /** Whether it refuses a connection, in which case a receiver keeps trying. */
   boolean isConnectError() {
-    return code == 1040 || code == 3118;
+    return code == 1040 || code == 3118 || code == 1045 || code == 2061;
   }
 
   /** {@code ER_NOT_SUPPORTED_YET}. */

@@ -4,22 +4,32 @@ import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.replica.ServerThread.State;
 import dev.skew.world.topology.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/** Takes a workload's statement through its connection and row lock to a read or a commit. */
+/** Takes a workload's statement through its connection and locks to a read or a commit. */
 final class StatementRule {
+
+  /** A request for which its client is opening a connection. */
+  private record Handshake(NodeId client, ClientRequest request) {}
 
   private final ServerContext context;
   private final ServerState state;
   private final LockRule locks;
   private final CommitRule commits;
   private final ReadRule reads;
+  private final MetadataRule metadata;
+  private final Map<Long, Handshake> handshakes = new LinkedHashMap<>();
+  private long lastHandshake;
 
   StatementRule(
       ServerContext context,
       ServerState state,
       LockRule locks,
       CommitRule commits,
-      ReadRule reads) {
+      ReadRule reads,
+      MetadataRule metadata) {
+    this.metadata = metadata;
     this.context = context;
     this.state = state;
     this.locks = locks;
@@ -27,15 +37,51 @@ final class StatementRule {
     this.reads = reads;
   }
 
+  /**
+   * A new connection is accepted after the input that is already queued. So a client that has given
+   * up on a frozen server never sends its statement, and takes no connection.
+   */
   void onRequest(NodeId client, ClientRequest request) {
+    if (context.settings.server().legacyProtocol() || context.connections.hasIdle(client)) {
+      begin(client, request);
+    } else {
+      handshakes.put(++lastHandshake, new Handshake(client, request));
+      context.setTimer(ReplicaTimer.Kind.HANDSHAKE, lastHandshake, 0);
+    }
+  }
+
+  void onHandshake(long number) {
+    Handshake handshake = handshakes.remove(number);
+    if (handshake != null) {
+      begin(handshake.client(), handshake.request());
+    }
+  }
+
+  private void begin(NodeId client, ClientRequest request) {
     Connection connection = context.connections.begin(client, request);
     if (connection == null) {
       context.refuse(client, request.id(), context.connections.refusal(Account.APP, client.name()));
       return;
     }
     context.counters.add(ServerCounter.BYTES_RECEIVED, request.sizeBytes());
+    boolean isRefused = state.readOnly && !(request.operation() instanceof Operation.Get);
+    if (metadata.blocks(false) && !isRefused) {
+      connection.state = State.METADATA_LOCK;
+      metadata.await(
+          connection.id,
+          false,
+          context.variable(ServerVariable.LOCK_WAIT_TIMEOUT),
+          () -> execute(connection, client, request),
+          error -> context.refuse(client, request.id(), error));
+    } else {
+      execute(connection, client, request);
+    }
+  }
+
+  private void execute(Connection connection, NodeId client, ClientRequest request) {
     Operation operation = request.operation();
     if (operation instanceof Operation.Get get) {
+      connection.state = State.EXECUTING;
       context.counters.increment(ServerCounter.SELECTS);
       reads.onRead(client, request, get.key());
       return;
@@ -64,6 +110,12 @@ final class StatementRule {
 
   /** A write continues without its client, and can still be committed. */
   void onCancelled(NodeId client, long request) {
+    if (handshakes
+        .values()
+        .removeIf(each -> each.request().id() == request && each.client().equals(client))) {
+      context.counters.increment(ServerCounter.CONNECTS);
+      context.counters.increment(ServerCounter.CONNECTS_ABORTED);
+    }
     context.connections.abandon(client, request);
     if (reads.onCancelled(client, request)) {
       context.connections.finish(client, request);
@@ -72,7 +124,7 @@ final class StatementRule {
 
   /** {@code KILL QUERY}. A commit cannot be interrupted. */
   void interrupt(Connection connection) {
-    if (connection.state == State.UPDATING) {
+    if (connection.state == State.UPDATING || connection.state == State.METADATA_LOCK) {
       locks.interrupt(connection.id);
     } else if (connection.state == State.EXECUTING) {
       reads.interrupt(connection.host, connection.request);

@@ -3,7 +3,9 @@ package dev.skew.world.replica;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The committed rows of a server: one table with a primary key. */
@@ -54,20 +56,8 @@ final class Table {
     rows.putAll(copy);
   }
 
-  /**
-   * Why a row event cannot be executed here. A row is found by its primary key alone: an update of
-   * a row that holds something else goes through, and nobody hears of it (manual 17.5.1.28, {@code
-   * replica_exec_mode = STRICT}).
-   */
-  Optional<SqlError> refuse(LoggedTransaction transaction) {
-    RowChange change = transaction.change();
-    boolean isThere = has(change.key());
-    if (change.kind() == RowChange.Kind.INSERT && isThere) {
-      return Optional.of(SqlError.duplicateKey(change.key(), transaction.gtid()));
-    }
-    if (change.kind() != RowChange.Kind.INSERT && !isThere) {
-      return Optional.of(SqlError.rowNotFound(change.kind(), change.key(), transaction.gtid()));
-    }
-    return Optional.empty();
+  boolean differsFrom(Table other, Set<String> ignoredKeys) {
+    return Stream.concat(rows.keySet().stream(), other.rows.keySet().stream())
+        .anyMatch(key -> !ignoredKeys.contains(key) && !Objects.equals(get(key), other.get(key)));
   }
 }

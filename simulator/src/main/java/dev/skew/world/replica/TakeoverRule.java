@@ -38,6 +38,7 @@ final class TakeoverRule {
   private final ServerState state;
   private final ReceiverRule receiver;
   private final ApplierRule applier;
+  private final SemiSyncRule semiSync;
 
   private Phase phase = Phase.NONE;
   private long session;
@@ -46,7 +47,12 @@ final class TakeoverRule {
   private @Nullable GtidSet wanted;
 
   TakeoverRule(
-      ServerContext context, ServerState state, ReceiverRule receiver, ApplierRule applier) {
+      ServerContext context,
+      ServerState state,
+      ReceiverRule receiver,
+      ApplierRule applier,
+      SemiSyncRule semiSync) {
+    this.semiSync = semiSync;
     this.context = context;
     this.state = state;
     this.receiver = receiver;
@@ -155,9 +161,11 @@ final class TakeoverRule {
     receiver.stop();
     applier.stop();
     applier.discardRelay();
-    state.sourceIs(null);
+    state.removeSource();
     state.delayNanos = 0;
     state.readOnly = false;
+    state.configuration.persistReadOnly(false);
+    semiSync.onRoleChanged(true);
     context.note(new ReplicaEvent.Promoted(context.self, isForced, state.executed));
     for (NodeId member : context.members) {
       if (!member.equals(context.self)) {

@@ -69,6 +69,8 @@ class ResolutionTest {
           mysql   | mysql connection-leak --nodes mysql-0                          | connection-leak mysql-0 | mysql kill --user reports --nodes mysql-0         | still in force on mysql-0         | mysql lock-account --user reports --nodes mysql-0; mysql kill --user reports --nodes mysql-0
           mysql   | replication stop --nodes mysql-2                               | lag mysql-2             | replication read-only --nodes mysql-0             | mysql-0, is read-only             | replication start --nodes mysql-2; replication read-only --off --nodes mysql-0
           mysql   | mysql set-global --variable binlog_expire_logs_seconds --value 0 --nodes mysql-0 | disk mysql-0 | mysql purge-binlogs --older-than 10s --nodes mysql-0 | never purges its binary logs | mysql set-global --variable binlog_expire_logs_seconds --value 60 --nodes mysql-0
+          mysql   | mysql metadata-lock --nodes mysql-0                            | metadata-lock mysql-0   | mysql kill --user app --nodes mysql-0             | wait for a metadata lock          | mysql kill --user batch --nodes mysql-0
+          mysql   | mysql errant-write --op insert --key stray --nodes mysql-2     | errant-write mysql-2    | mysql commit-empty --gtid mysql-2:1 --nodes mysql-0 | mysql-2 has diverged            | replication rebuild --nodes mysql-2
           store   | store disable-compaction --nodes store-1                       | compaction store-1      | node quarantine --node store-1                    | store-1 is still quarantined      | node quarantine --node store-1 --lift; store resume-compaction; store repair
           service | service slow --service database --factor 6                     | slow-service database   | service shed --by codel                           | load shedding is still on         | service patience --factor 4; service shed --by none
           """)
@@ -105,6 +107,24 @@ class ResolutionTest {
     String scenario = at30s(CLUSTERS.getOrDefault(cluster, ""), "chaos " + fault);
 
     assertGold(play(scenario, "35s claim " + claim + "\n" + lines(40, repair)));
+  }
+
+  @Test
+  void aFormerPrimaryThatWouldRestartWritableIsNotRecovered() throws Exception {
+    String scenario = at30s(MYSQL, "chaos node crash --kind kill --nodes mysql-0");
+    String script =
+        """
+        35s chaos replication stop --nodes mysql-1,mysql-2
+        36s chaos mysql reset-replica --all --nodes mysql-1
+        37s chaos mysql set-global --variable read_only --value 0 --nodes mysql-1
+        38s chaos unit start --nodes mysql-0
+        50s chaos mysql set-global --variable super_read_only --value 1 --nodes mysql-0
+        51s chaos mysql change-source --source mysql-1 --user repl --password set --public-key on --auto-position on --nodes mysql-0,mysql-2
+        52s chaos replication start --nodes mysql-0,mysql-2
+        """;
+
+    assertThat(outcome(after(2, scenario, script)).remaining())
+        .containsExactly("mysql-0 would accept writes after a restart: read_only is not persisted");
   }
 
   private static void assertGold(PlayedDrill drill) {

@@ -78,6 +78,23 @@ final class ReplicationBench {
         10 * SimTime.SECOND);
   }
 
+  /** Servers with MySQL's own configuration rules and protocol. */
+  static ReplicationBench unmanaged(int size, boolean isSemiSync) {
+    ReplicaSettings base = settings(Duration.ofDays(30), 1L << 30, true);
+    long hour = 60 * SimTime.MINUTE;
+    return new ReplicationBench(
+        size,
+        new ReplicaSettings(
+            base.applyTime(),
+            0,
+            base.log(),
+            base.connection(),
+            true,
+            base.takeoverTimeoutNanos(),
+            new ReplicaSettings.Server(
+                151, hour, hour, hour, hour, false, false, isSemiSync, 10 * SimTime.SECOND)));
+  }
+
   NodeId id(int server) {
     return members.get(server);
   }
@@ -101,6 +118,13 @@ final class ReplicationBench {
 
   void administer(int server, ServerOrder order) {
     step(id(server), new ReplicaInput.Administered(order));
+  }
+
+  /** Runs a statement that does not wait, and lets it replicate. */
+  StatementResult execute(int server, AdminStatement statement) {
+    administer(server, new ServerOrder.Execute(statement));
+    run(Duration.ofMillis(10));
+    return view(server).adminResult(view(server).adminStatements()).orElseThrow();
   }
 
   ServerView view(int server) {

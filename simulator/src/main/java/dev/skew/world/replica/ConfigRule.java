@@ -1,0 +1,72 @@
+package dev.skew.world.replica;
+
+import dev.skew.world.replica.Configuration.ReadOnly;
+import dev.skew.world.replica.ServerOrder.Scope;
+import java.util.Map;
+
+/** Variables and plugins: what changes at once, and what a restart keeps. */
+record ConfigRule(
+    ServerContext context, ServerState state, DemoteRule demotion, SemiSyncRule semiSync) {
+
+  /** Sets the variables as the process starts. */
+  void load() {
+    Configuration stored = state.configuration;
+    load(stored.file);
+    load(stored.persisted);
+    if (!context.settings.server().managedConfiguration()) {
+      ReadOnly readOnly = stored.readOnlyAtStart(stored.file);
+      state.readOnly = readOnly.isOn();
+      state.isAdministratorExempt = readOnly.isOn() && !readOnly.isSuper();
+    }
+    semiSync.onConfigured();
+  }
+
+  private void load(Map<ServerVariable, Long> values) {
+    values.forEach(
+        (variable, value) -> {
+          if (state.configuration.has(variable)) {
+            context.setVariable(variable, value * variable.scale());
+          }
+        });
+  }
+
+  void set(ServerVariable variable, long value, Scope scope) {
+    if (!state.configuration.has(variable)) {
+      return;
+    }
+    if (scope != Scope.GLOBAL) {
+      state.configuration.persist(variable, value);
+      context.note(new ReplicaEvent.VariablePersisted(context.self, variable, value));
+    }
+    if (scope == Scope.PERSIST_ONLY) {
+      return;
+    }
+    if (variable == ServerVariable.READ_ONLY || variable == ServerVariable.SUPER_READ_ONLY) {
+      ReadOnly next =
+          new ReadOnly(state.readOnly, state.isSuperReadOnly()).with(variable, value == 1);
+      demotion.setReadOnlyUntilRestart(next.isOn());
+      state.isAdministratorExempt = next.isOn() && !next.isSuper();
+    } else {
+      context.setVariable(variable, value * variable.scale());
+      context.note(new ReplicaEvent.VariableSet(context.self, variable, value));
+      semiSync.onConfigured();
+    }
+  }
+
+  /** A plugin's variables start from their defaults and the option file. */
+  void setPlugin(Plugin plugin, boolean isInstalled) {
+    Configuration stored = state.configuration;
+    if (!(isInstalled ? stored.plugins.add(plugin) : stored.plugins.remove(plugin))) {
+      return;
+    }
+    for (ServerVariable variable : ServerVariable.values()) {
+      if (variable.plugin().filter(plugin::equals).isPresent()) {
+        Long option = isInstalled ? stored.file.get(variable) : null;
+        context.setVariable(
+            variable, option == null ? context.defaultOf(variable) : option * variable.scale());
+      }
+    }
+    context.note(new ReplicaEvent.PluginSet(context.self, plugin, isInstalled));
+    semiSync.onConfigured();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.skew.world.replica;
+
+import static dev.skew.world.replica.ServerVariable.RPL_SEMI_SYNC_SOURCE_ENABLED;
+
+import java.util.ArrayDeque;
+
+/**
+ * The source's side of semisynchronous replication, at the wait point {@code AFTER_SYNC} (manual
+ * 17.4.10). A transaction that is on disk is sent, but commits only when one replica has
+ * acknowledged it. After a timeout nothing waits, until a replica has caught up.
+ */
+final class SemiSyncRule {
+
+  private static final long NANOS_PER_MICRO = 1_000;
+
+  private final ServerContext context;
+  private final ServerState state;
+
+  /** When each transaction that is on disk and not committed began to wait. */
+  private final ArrayDeque<Long> waitingSince = new ArrayDeque<>();
+
+  private boolean isEnabled;
+  private boolean isOn;
+  private boolean isTimerSet;
+  private long timer;
+  private long acknowledgedIndex;
+  private LogPosition acknowledged = LogPosition.UNKNOWN;
+
+  SemiSyncRule(ServerContext context, ServerState state) {
+    this.context = context;
+    this.state = state;
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  boolean isOn() {
+    return isOn;
+  }
+
+  /** A variable may have changed. Once enabled, it is on even without a replica. */
+  void onConfigured() {
+    if (isEnabled != (context.variable(RPL_SEMI_SYNC_SOURCE_ENABLED) == 1)) {
+      isEnabled = !isEnabled;
+      isOn = isEnabled;
+      forget();
+    }
+    isTimerSet = false; // the timeout may be shorter now
+    onTimer(++timer);
+  }
+
+  /** A failover tool enables it on the primary alone, because an applier would wait as well. */
+  void onRoleChanged(boolean isPrimary) {
+    if (state.configuration.isSemiSync()) {
+      state.configuration.persist(RPL_SEMI_SYNC_SOURCE_ENABLED, isPrimary ? 1 : 0);
+      context.setVariable(RPL_SEMI_SYNC_SOURCE_ENABLED, isPrimary ? 1 : 0);
+      onConfigured();
+    }
+  }
+
+  /** Nothing that is on disk now has to wait. */
+  void forget() {
+    waitingSince.clear();
+    acknowledgedIndex = state.syncedIndex;
+  }
+
+  /** The log may be committed up to here. */
+  long committableIndex() {
+    return isOn ? Math.min(acknowledgedIndex, state.syncedIndex) : state.syncedIndex;
+  }
+
+  /** One more transaction is on disk. */
+  void onSynced() {
+    if (isOn) {
+      waitingSince.addLast(context.localNanos());
+      setTimer();
+    } else if (isEnabled) {
+      context.counters.increment(ServerCounter.SEMI_SYNC_NO_TX);
+    }
+  }
+
+  /** A replica has the log up to a position. */
+  void onAcknowledged(long index, LogPosition position) {
+    if (!isEnabled || index < acknowledgedIndex) {
+      return;
+    }
+    acknowledgedIndex = index;
+    acknowledged = position;
+    while (waitingSince.size() > Math.max(0, state.syncedIndex - index)) {
+      long micros = (context.localNanos() - waitingSince.removeFirst()) / NANOS_PER_MICRO;
+      context.counters.increment(ServerCounter.SEMI_SYNC_YES_TX);
+      context.counters.increment(ServerCounter.SEMI_SYNC_TX_WAITS);
+      context.counters.add(ServerCounter.SEMI_SYNC_TX_WAIT_MICROS, micros);
+    }
+    if (!isOn && index >= state.syncedIndex) {
+      isOn = true;
+      context.note(new ReplicaEvent.SemiSyncSwitched(context.self, true, position, position));
+    }
+  }
+
+  void onTimer(long number) {
+    if (number != timer) {
+      return;
+    }
+    isTimerSet = false;
+    if (waitingSince.isEmpty()) {
+      return;
+    }
+    if (remainingNanos() > 0) {
+      setTimer();
+      return;
+    }
+    isOn = false;
+    context.counters.increment(ServerCounter.SEMI_SYNC_NO_TIMES);
+    context.counters.add(ServerCounter.SEMI_SYNC_NO_TX, waitingSince.size());
+    waitingSince.clear();
+    LogPosition waitedFor = state.log.endOf(state.committedIndex + 1);
+    context.note(new ReplicaEvent.SemiSyncSwitched(context.self, false, waitedFor, acknowledged));
+  }
+
+  /** One timer serves the oldest wait, so that a healthy source sets one per timeout. */
+  private void setTimer() {
+    if (!isTimerSet) {
+      isTimerSet = true;
+      context.setTimer(ReplicaTimer.Kind.SEMI_SYNC, timer, remainingNanos());
+    }
+  }
+
+  private long remainingNanos() {
+    return waitingSince.getFirst()
+        + context.variable(ServerVariable.RPL_SEMI_SYNC_SOURCE_TIMEOUT)
+        - context.localNanos();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.skew.system.mysql;
+
+import static dev.skew.rehearse.simulation.Plays.at;
+import static dev.skew.rehearse.simulation.Plays.entry;
+import static dev.skew.rehearse.simulation.Plays.measured;
+import static dev.skew.rehearse.simulation.Plays.play;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.monitor.ScrapedScenario;
+import dev.skew.rehearse.simulation.Report;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What replicas and clients see of a primary that is killed, frozen or cut off. */
+class PrimaryOutageTest {
+
+  private static final String SERVERS =
+      """
+      name: outage
+      duration: 100s
+      monitoring: { scrape_interval: 5s, evaluation_interval: 5s }
+      topology:
+        nodes:
+          - { role: mysql, count: 2 }
+          - { role: client }
+      workloads:
+        - { name: rows, target: replicas, open: { rate: 5/s }, mix: { write: 1 }, start: 1s }
+      """;
+
+  private static final String IO_RUNNING = "mysql_slave_status_slave_io_running";
+
+  @Test
+  void theFirstAttemptToReconnectFailsAtOnceAndTheNextFollowsAMinuteLater() {
+    ScrapedScenario run = with("chaos node crash --kind kill --duration 20s --nodes mysql-0");
+
+    assertThat(run.sum("mysql_slave_status_last_io_errno", 20)).isEqualTo(2003);
+    assertThat(run.sum(IO_RUNNING, 65)).isZero();
+    assertThat(run.sum(IO_RUNNING, 80)).isOne();
+  }
+
+  @Test
+  void aFrozenPrimaryWritesNoHeartbeatAndResumesWithoutConnectionErrors() {
+    ScrapedScenario run = with("chaos node pause --duration 75s --nodes mysql-0");
+
+    String lag = "mysql_heartbeat_now_timestamp_seconds - mysql_heartbeat_stored_timestamp_seconds";
+    assertThat(run.sum(lag, 60)).isBetween(45.0, 52.0);
+    assertThat(run.sum("max(" + lag + ")", 100)).isLessThan(2);
+    assertThat(run.sum(IO_RUNNING, 100)).isOne();
+    assertThat(run.sum("mysql_global_status_connection_errors_total", 100)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void acknowledgedWritesSurviveAFailoverOnlyWithSemiSync(boolean isSemiSync, boolean areLost) {
+    Report report =
+        play(
+            SERVERS.replace("100s", "20s") + "replication: { server: { semiSync: " + isSemiSync + " } }",
+            at(5, "chaos network partition --nodes mysql-0 --peers mysql-1"),
+            at(10, "chaos node crash --nodes mysql-0"),
+            at(11, "chaos replication promote --node mysql-1 --force"));
+
+    assertThat(measured(report, "transactions-lost") > 0).isEqualTo(areLost);
+  }
+
+  private static ScrapedScenario with(String fault) {
+    return ScrapedScenario.of(SERVERS + "timeline:\n" + entry(10, fault));
+  }
+}
