@@ -9,7 +9,7 @@ export async function copyText(text: string): Promise<void> {
   area.value = text;
   document.body.append(area);
   area.select();
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- there is no other
+  // oxlint-disable-next-line typescript/no-deprecated -- there is no other
   document.execCommand("copy");
   area.remove();
   if (before instanceof HTMLElement) {

@@ -84,7 +84,7 @@ function scaleOf(field: Field): uPlot.Scale {
     const positive = (value: number | null | undefined) =>
       value && value > 0 && value < Infinity ? value : undefined;
     return {
-      // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- uPlot's enums exist only as types
+      // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- uPlot's enums exist only as types
       distr: 3,
       log,
       range: (_, low, high) =>
@@ -133,7 +133,7 @@ function axisOf({ field, scaleKey }: Line, index: number): uPlot.Axis {
   };
   return {
     scale: scaleKey,
-    // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- uPlot's enums exist only as types
+    // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- uPlot's enums exist only as types
     side: axisPlacement === "right" || (axisPlacement === "auto" && index > 0) ? 1 : 3,
     space: 28,
     ...(axisLabel && { label: axisLabel, labelSize: 16 }),

@@ -12,7 +12,7 @@ import type { PanelContent } from "./schema";
 const EXCLUDED = ["groupToNestedTable", "histogram"];
 
 standardTransformersRegistry.setInit(() =>
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- the only export outside of Grafana itself
+  // oxlint-disable-next-line typescript/no-deprecated -- the only export outside of Grafana itself
   [...new Set<DataTransformerInfo>(Object.values(standardTransformers))]
     .filter(({ id }) => !EXCLUDED.includes(id))
     .map((transformer) => ({
