@@ -260,7 +260,10 @@ public final class VirtualActorSystem implements AutoCloseable {
               started.set(((ActorCell) Adapter.toClassic(context)));
               return Behaviors.empty();
             });
-    BootstrapSetup setup = BootstrapSetup.create(SETTINGS).withDefaultExecutionContext(executor);
+    BootstrapSetup setup =
+        BootstrapSetup.create(SETTINGS)
+            .withClassloader(ManifestHidingLoader.INSTANCE)
+            .withDefaultExecutionContext(executor);
     return ActorSystem.create(guardian, options.name(), ActorSystemSetup.create(setup));
   }
 
