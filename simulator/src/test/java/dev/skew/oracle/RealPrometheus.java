@@ -2,6 +2,7 @@ package dev.skew.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -12,7 +13,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,9 +20,6 @@ import java.util.regex.Pattern;
 final class RealPrometheus implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  private static final long POLL_MILLIS = 50;
-  private static final int POLLS_MAX = 600;
 
   /** It takes any free port and says which. */
   private static final Pattern ADDRESS =
@@ -50,8 +47,7 @@ final class RealPrometheus implements AutoCloseable {
   }
 
   /** Starts a server with this configuration and waits until it is ready. */
-  static RealPrometheus start(String configuration, Path folder)
-      throws IOException, InterruptedException {
+  static RealPrometheus start(String configuration, Path folder) throws IOException {
     Path log = folder.resolve("log");
     Process process =
         new ProcessBuilder(
@@ -76,19 +72,14 @@ final class RealPrometheus implements AutoCloseable {
     return server;
   }
 
-  private void awaitReady() throws IOException, InterruptedException {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      if (isReady()) {
-        return;
-      }
-      if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-        break;
-      }
+  private void awaitReady() throws IOException {
+    Poll.until(() -> !process.isAlive() || isReady());
+    if (!process.isAlive()) {
+      throw new AssertionError("Prometheus exited:\n" + Files.readString(log));
     }
-    throw new AssertionError("Prometheus does not get ready:\n" + Files.readString(log));
   }
 
-  private boolean isReady() throws IOException, InterruptedException {
+  private boolean isReady() throws IOException {
     Matcher said = ADDRESS.matcher(Files.readString(log));
     if (!said.find()) {
       return false;
@@ -99,6 +90,8 @@ final class RealPrometheus implements AutoCloseable {
       return http.send(question, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
     } catch (ConnectException e) {
       return false;
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 

@@ -117,15 +117,17 @@ class RelabelingTest {
     server.start();
     DiscoveredTarget target = target(server.getAddress().getPort());
     try (RealPrometheus prometheus = RealPrometheus.start(configuration(target), folder)) {
-      Poll.until(() -> !query(prometheus, "count_over_time(up[1m]) >= 3").isEmpty());
       List<String> expected = new ArrayList<>();
       for (int i = 0; i < cases().size(); i++) {
         expected.addAll(scrape(profile(cases().get(i), i), target));
       }
 
-      assertThat(comparable(query(prometheus, "{case!=''}")))
-          .hasSizeGreaterThan(150)
-          .containsExactlyInAnyOrderElementsOf(comparable(expected));
+      assertThat(comparable(expected)).hasSizeGreaterThan(150);
+      // Each job starts at its own time, and a scrape can time out on a busy machine.
+      Poll.untilAsserted(
+          () ->
+              assertThat(comparable(query(prometheus, "{case!=''}")))
+                  .containsExactlyInAnyOrderElementsOf(comparable(expected)));
     } finally {
       server.stop(0);
     }

@@ -14,6 +14,11 @@ public final class Poll {
     boolean holds() throws E;
   }
 
+  /** Assertions whose evaluation may throw. */
+  public interface Assertion<E extends Exception> {
+    void check() throws E;
+  }
+
   private Poll() {}
 
   /** Returns once the condition holds, and fails the test if it never does. */
@@ -22,6 +27,22 @@ public final class Poll {
     while (!condition.holds()) {
       if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
         throw new AssertionError("condition not met within " + TIMEOUT.toMinutes() + " minutes");
+      }
+      LockSupport.parkNanos(INTERVAL.toNanos());
+    }
+  }
+
+  /** Returns once the assertion passes, and fails with its last error if it never does. */
+  public static <E extends Exception> void untilAsserted(Assertion<E> assertion) throws E {
+    long startNanos = System.nanoTime();
+    while (true) {
+      try {
+        assertion.check();
+        return;
+      } catch (AssertionError failure) {
+        if (System.nanoTime() - startNanos > TIMEOUT.toNanos()) {
+          throw failure;
+        }
       }
       LockSupport.parkNanos(INTERVAL.toNanos());
     }

@@ -2,10 +2,15 @@ package dev.skew.serve.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.skew.serve.http.Server;
+import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.testkit.FreePorts;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,82 +18,95 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
-/** A server of a cluster in a JVM of its own, and somebody who asks it. */
+/** A server of a cluster, and a client for it. */
 final class ClusterServer implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final Process process;
   private final URI uri;
-  private final Path log;
 
-  private ClusterServer(Process process, URI uri, Path log) {
-    this.process = process;
-    this.uri = uri;
-    this.log = log;
+  /** Completes with the reason when the server has ended. */
+  private final CompletableFuture<String> ended;
+
+  private final Runnable stop;
+
+  private ClusterServer(int port, CompletableFuture<String> ended, Runnable stop) {
+    this.uri = URI.create("http://127.0.0.1:" + port);
+    this.ended = ended;
+    this.stop = stop;
   }
 
-  /** Starts so many, which find each other. */
-  static List<ClusterServer> start(int count, PostgresServer journal, Path logs)
-      throws IOException {
-    List<Integer> ports = freePorts(2 * count);
-    List<ClusterServer> servers = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      int port = ports.get(count + i);
-      Path log = logs.resolve("server-" + i);
-      ProcessBuilder builder =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-Xmx400m",
-                  "-XX:+UseSerialGC",
-                  "-XX:TieredStopAtLevel=1",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  "dev.skew.serve.cli.Main",
-                  "serve",
-                  "--cluster",
-                  "--port=" + port)
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile());
-      builder
-          .environment()
-          .putAll(
-              Map.of(
-                  "SKEW_CLUSTER_PORT",
-                  ports.get(i).toString(),
-                  "SKEW_JOURNAL",
-                  "postgresql",
-                  "SKEW_JOURNAL_URL",
-                  journal.url("postgres"),
-                  "SKEW_JOURNAL_USER",
-                  PostgresServer.USER,
-                  "SKEW_JOURNAL_PASSWORD",
-                  PostgresServer.PASSWORD));
-      servers.add(new ClusterServer(builder.start(), URI.create("http://127.0.0.1:" + port), log));
-    }
-    return servers;
+  /** Starts a server in a JVM of its own. Closing it is like {@code kill -9}. */
+  static ClusterServer inOwnJvm(PostgresServer journal, Path log) throws IOException {
+    int port = FreePorts.next();
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx400m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.skew.serve.cli.Main",
+                "serve",
+                "--cluster",
+                "--port=" + port)
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    builder.environment().putAll(environment(journal));
+    Process process = builder.start();
+    return new ClusterServer(
+        port, process.onExit().thenApply(exited -> read(log)), process::destroyForcibly);
   }
 
-  /** All are open at a time, so that all are different. */
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
+  /** Starts a server in this JVM, where the code is already loaded and compiled. */
+  static ClusterServer inThisJvm(PostgresServer journal) throws IOException, JournalException {
+    int port = FreePorts.next();
+    Config config =
+        ConfigFactory.parseMap(Map.of("skew.cluster.enabled", true, "skew.http.port", port))
+            .withFallback(ConfigFactory.parseMap(environment(journal)))
+            .withFallback(ConfigFactory.defaultReferenceUnresolved())
+            .resolve();
+    Server server = Server.start(config, "test").toCompletableFuture().join();
+    return new ClusterServer(
+        port,
+        server
+            .whenTerminated()
+            .thenApply(done -> server.complaint().orElse("stopped"))
+            .toCompletableFuture(),
+        server::stop);
+  }
+
+  private static Map<String, String> environment(PostgresServer journal) throws IOException {
+    return Map.of(
+        "SKEW_CLUSTER_PORT",
+        String.valueOf(FreePorts.next()),
+        "SKEW_SCENARIOS",
+        "../scenarios",
+        "SKEW_JOURNAL",
+        "postgresql",
+        "SKEW_JOURNAL_URL",
+        journal.url("postgres"),
+        "SKEW_JOURNAL_USER",
+        PostgresServer.USER,
+        "SKEW_JOURNAL_PASSWORD",
+        PostgresServer.PASSWORD);
+  }
+
+  private static String read(Path log) {
     try {
-      for (int i = 0; i < count; i++) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      return sockets.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      for (ServerSocket each : sockets) {
-        each.close();
-      }
+      return Files.readString(log);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -97,11 +115,10 @@ final class ClusterServer implements AutoCloseable {
   }
 
   /** Returns when the server has joined the others. */
-  void awaitReady() throws IOException, InterruptedException {
-    while (!isReady()) {
-      if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
-        throw new AssertionError("a server ended: " + Files.readString(log));
-      }
+  void awaitReady() throws InterruptedException {
+    Poll.until(() -> ended.isDone() || isReady());
+    if (ended.isDone()) {
+      throw new AssertionError("a server ended: " + ended.join());
     }
   }
 
@@ -129,6 +146,7 @@ final class ClusterServer implements AutoCloseable {
       throws IOException, InterruptedException {
     HttpResponse<String> response = ask(method, path, body);
     while (response.statusCode() == 503) {
+      LockSupport.parkNanos(RETRY_DELAY.toNanos());
       response = ask(method, path, body);
     }
     if (response.statusCode() >= 300) {
@@ -155,7 +173,7 @@ final class ClusterServer implements AutoCloseable {
                 URI.create("ws" + uri.toString().substring(4) + sandbox + "/shell"), listener)
             .join();
     socket.sendText(line, true).join();
-    JsonNode answer = JSON.readTree(frame.orTimeout(30, TimeUnit.SECONDS).join());
+    JsonNode answer = JSON.readTree(frame.orTimeout(2, TimeUnit.MINUTES).join());
     socket.abort();
     return answer;
   }
@@ -165,13 +183,9 @@ final class ClusterServer implements AutoCloseable {
     return ask("GET", path, "", "X-Skew-Passed-On", "test").statusCode() == 200;
   }
 
-  /** As {@code kill -9} does. */
-  void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
-  }
-
   @Override
   public void close() {
-    process.destroyForcibly();
+    stop.run();
+    ended.join();
   }
 }

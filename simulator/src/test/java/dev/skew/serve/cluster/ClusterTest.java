@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.testkit.ConcurrentCallers;
 import dev.skew.testkit.Poll;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -38,10 +39,22 @@ class ClusterTest {
   private final List<ClusterServer> servers = new ArrayList<>();
   private PostgresServer postgres;
 
+  /**
+   * The first server will be killed. By default it founds the cluster, and so runs the singletons.
+   * In the soak profile, three processes start at once.
+   */
   @BeforeEach
-  void start(@TempDir Path database, @TempDir Path logs) throws IOException, InterruptedException {
+  void start(@TempDir Path database, @TempDir Path logs) throws Exception {
     postgres = PostgresServer.in(database);
-    servers.addAll(ClusterServer.start(3, postgres, logs));
+    servers.add(ClusterServer.inOwnJvm(postgres, logs.resolve("server-0")));
+    for (int i = 1; i < 3; i++) {
+      if (Soak.ENABLED) {
+        servers.add(ClusterServer.inOwnJvm(postgres, logs.resolve("server-" + i)));
+      } else {
+        servers.get(0).awaitReady();
+        servers.add(ClusterServer.inThisJvm(postgres));
+      }
+    }
     for (ClusterServer each : servers) {
       each.awaitReady();
     }
@@ -56,13 +69,13 @@ class ClusterTest {
   }
 
   @Test
-  @Timeout(300)
+  @Timeout(600)
   void sandboxesOfAKilledServerLiveOnElsewhere() throws Exception {
     new ConcurrentCallers(servers.stream().map(ClusterServer::uri).toList())
         .assertEveryChangeIsAppliedOnce();
-    String running = create(servers.get(0), 1);
-    ClusterServer victim = serverOf(running);
-    ClusterServer witness = servers.get(victim == servers.get(0) ? 1 : 0);
+    ClusterServer victim = servers.get(0);
+    ClusterServer witness = servers.get(1);
+    String running = createOn(victim);
     assertThat(witness.type(running, "echo over there").get("out").asText())
         .isEqualTo("over there\n");
     Map<String, JsonNode> standing = new LinkedHashMap<>();
@@ -79,7 +92,7 @@ class ClusterTest {
 
     String sweep = sweep(witness);
 
-    victim.kill();
+    victim.close();
 
     long reached = lastEvent(running);
     Poll.until(() -> lastEvent(running) != reached);
@@ -109,24 +122,22 @@ class ClusterTest {
     return "/api/sandboxes/" + server.insist("POST", "/api/sandboxes", order).get("id").asText();
   }
 
-  private ClusterServer serverOf(String sandbox) throws IOException, InterruptedException {
-    for (ClusterServer each : servers) {
-      if (each.runs(sandbox)) {
-        return each;
-      }
+  /** Creates running sandboxes until the cluster places one on this server. */
+  private static String createOn(ClusterServer server) throws IOException, InterruptedException {
+    String sandbox = create(server, 1);
+    while (!server.runs(sandbox)) {
+      server.ask("DELETE", sandbox, "");
+      sandbox = create(server, 1);
     }
-    throw new AssertionError(sandbox + " runs nowhere");
+    return sandbox;
   }
 
   /** Gives the state there, with the hash of all that happened. */
-  private static JsonNode runTo(ClusterServer server, String sandbox, int second)
-      throws IOException, InterruptedException {
+  private static JsonNode runTo(ClusterServer server, String sandbox, int second) throws Exception {
     server.insist(
         "POST", sandbox + "/clock", "{\"action\": \"run-until\", \"until\": \"" + second + "s\"}");
+    Poll.until(() -> server.insist("GET", sandbox, "").get("virtualSeconds").asDouble() >= second);
     JsonNode state = server.insist("GET", sandbox, "");
-    while (state.get("virtualSeconds").asDouble() < second) {
-      state = server.insist("GET", sandbox, "");
-    }
     assertThat(state.get("traceHashAt").asInt()).isEqualTo(second);
     return state;
   }

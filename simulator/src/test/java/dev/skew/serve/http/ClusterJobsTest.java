@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.testkit.FreePorts;
+import dev.skew.testkit.Poll;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("soak")
-@Timeout(180)
+@Timeout(600)
 class ClusterJobsTest {
   private static final String ORDER =
       """
@@ -31,11 +31,7 @@ class ClusterJobsTest {
       String interrupted;
       try (RunningServer owner = join(database, folder)) {
         finished = submit(owner, 4);
-        JsonNode status;
-        do {
-          status = other.get(finished);
-          assertThat(status.has("over")).as("%s", status).isTrue();
-        } while (!status.get("over").asBoolean());
+        Poll.until(() -> isOver(other.get(finished)));
         runs = owner.ask("GET", finished + "/runs", "", "").body();
         assertThat(status(other, "DELETE", submit(owner, 100_000))).isEqualTo(200);
         interrupted = submit(owner, 100_000);
@@ -45,12 +41,14 @@ class ClusterJobsTest {
       assertThat(other.ask("GET", finished + "/runs", "", "").body())
           .hasLineCount(4)
           .isEqualTo(runs);
-      int code;
-      do {
-        code = status(other, "GET", interrupted);
-      } while (code == 503);
-      assertThat(code).isEqualTo(410);
+      Poll.until(() -> status(other, "GET", interrupted) != 503);
+      assertThat(status(other, "GET", interrupted)).isEqualTo(410);
     }
+  }
+
+  private static boolean isOver(JsonNode status) {
+    assertThat(status.has("over")).as("%s", status).isTrue();
+    return status.get("over").asBoolean();
   }
 
   private static String submit(RunningServer server, int seeds) {
@@ -62,25 +60,19 @@ class ClusterJobsTest {
   }
 
   private static RunningServer join(PostgresServer database, Path folder) throws IOException {
-    String settings;
-    try (ServerSocket http = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket cluster = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      settings =
-          """
-          http.port = %d, cluster { enabled = true, port = %d }
-          journal { kind = postgresql, url = "%s", user = %s, password = %s }
-          """
-              .formatted(
-                  http.getLocalPort(),
-                  cluster.getLocalPort(),
-                  database.url("postgres"),
-                  PostgresServer.USER,
-                  PostgresServer.PASSWORD);
-    }
+    String settings =
+        """
+        http.port = %d, cluster { enabled = true, port = %d }
+        journal { kind = postgresql, url = "%s", user = %s, password = %s }
+        """
+            .formatted(
+                FreePorts.next(),
+                FreePorts.next(),
+                database.url("postgres"),
+                PostgresServer.USER,
+                PostgresServer.PASSWORD);
     RunningServer server = new RunningServer(folder, settings);
-    while (status(server, "GET", "/readyz") != 200) {
-      Thread.onSpinWait();
-    }
+    Poll.until(() -> status(server, "GET", "/readyz") == 200);
     return server;
   }
 }

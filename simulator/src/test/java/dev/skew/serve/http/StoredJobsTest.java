@@ -10,6 +10,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.journal.JournalSettings;
+import dev.skew.testkit.Poll;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -220,11 +221,12 @@ class StoredJobsTest {
 
   /** One caller polls at a time, which leaves the processors to the jobs. */
   private synchronized void awaitOver(String job) {
-    JsonNode status;
-    do {
-      status = server.get(job);
-      assertThat(job).as("%s", status).endsWith("/" + status.path("id").asText());
-    } while (!status.get("over").asBoolean());
+    Poll.until(
+        () -> {
+          JsonNode status = server.get(job);
+          assertThat(job).as("%s", status).endsWith("/" + status.path("id").asText());
+          return status.get("over").asBoolean();
+        });
   }
 
   private List<Integer> seeds(String path) {

@@ -3,9 +3,8 @@ package dev.skew.serve.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.skew.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ public final class PostgresServer implements AutoCloseable {
       System.err.println(reason);
       assumeTrue(false, reason);
     }
-    PostgresServer server = new PostgresServer(programs.orElseThrow(), folder, freePort());
+    PostgresServer server = new PostgresServer(programs.orElseThrow(), folder, FreePorts.next());
     server.initialize();
     // Whoever ends the tests early must not leave it behind.
     Runtime.getRuntime().addShutdownHook(new Thread(server::close));
@@ -70,12 +69,6 @@ public final class PostgresServer implements AutoCloseable {
       places.add(Path.of(each));
     }
     return places.stream().filter(each -> Files.isExecutable(each.resolve("initdb"))).findFirst();
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private void initialize() throws IOException, InterruptedException {

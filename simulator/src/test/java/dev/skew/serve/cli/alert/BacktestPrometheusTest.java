@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Compares backtests with the ALERTS series of a Prometheus that evaluates the same rules. */
 class BacktestPrometheusTest {
@@ -113,6 +115,7 @@ class BacktestPrometheusTest {
 
   @Test
   @Tag("soak")
+  @ResourceLock(Resources.GLOBAL) // runs alone, because Prometheus must keep to 250 ms intervals
   void firingIntervalsEqualTheAlertsSeries() throws Exception {
     try (ScriptedServer exporter =
         new ScriptedServer(
