@@ -10,10 +10,12 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One broken link of three is all that it takes, and what ends it. */
+@Tag("soak")
 class CloudflareIncidentTest {
 
   private static final Pattern LEADS = Pattern.compile("(etcd-\\d) became leader in term \\d+.*");

@@ -7,10 +7,12 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ten seconds begin it, and only a pause with a slow return after it ends it. */
+@Tag("soak")
 class DynamodbIncidentTest {
 
   private static final String INCIDENT = "dynamodb-2015";

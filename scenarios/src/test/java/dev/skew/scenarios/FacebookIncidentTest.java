@@ -7,10 +7,12 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The loop outlives the value that began it, and ends when nobody asks any more. */
+@Tag("soak")
 class FacebookIncidentTest {
 
   private static final String INCIDENT = "facebook-2010";

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The clock goes back for one instant; it is the code that measures by it that stays broken. */
@@ -53,11 +54,13 @@ class LeapSecondIncidentTest {
   }
 
   @Test
+  @Tag("soak")
   void withoutTheLeapSecondNothingFails() {
     assertThat(panics(without(scenario("wall-clock"), "leap-second"))).isEmpty();
   }
 
   @Test
+  @Tag("soak")
   void machinesThatAreNotPatchedFailToTheEnd() {
     Scenario unpatched = without(scenario("wall-clock"), "worst-machines-patched", "all-patched");
 

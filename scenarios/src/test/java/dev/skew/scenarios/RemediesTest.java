@@ -49,10 +49,11 @@ class RemediesTest {
                     .mapToObj(remedy -> Arguments.of(file, remedy)));
   }
 
-  /** In an unsafe scenario it is the damage that is expected. */
+  /** In an unsafe scenario it is the damage that is expected. Only the soak profile tries all. */
   static Stream<Arguments> remedies() throws IOException {
     return Catalog.files().stream()
         .filter(file -> !file.startsWith("unsafe"))
+        .filter(file -> PinnedRun.SOAK || file.endsWith("gitlab-2017.yaml"))
         .flatMap(
             file ->
                 Catalog.read(file).timeline().stream()

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
 import dev.skew.rehearse.scenario.Measure;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A slow disk costs the cluster nothing, unless it is the leader's, and for as long as it is. */
+@Tag("soak")
 class RobloxIncidentTest {
 
   private static final String INCIDENT = "roblox-2021";

@@ -11,6 +11,7 @@ import dev.skew.scenarios.PinnedRun.Length;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +26,11 @@ class ScenarioCatalogTest {
 
   /** Seeds from 1 to this number run at full length, in addition to the pinned ones. */
   private static final int SEEDS = Integer.getInteger("skew.seeds", PinnedRun.SOAK ? 3 : 0);
+
+  /** Scenarios with more events run only in the soak profile, except for {@link #ALWAYS}. */
+  private static final long MOST_EVENTS = 150_000;
+
+  private static final Set<String> ALWAYS = Set.of("truth-crisis.yaml", "quiet-week.yaml");
 
   private static final String REMEDY =
       "if the change is intended, regenerate with -Dskew.pin (see CONTRIBUTING.md)";
@@ -51,7 +57,13 @@ class ScenarioCatalogTest {
   Stream<DynamicTest> everyScenarioMeetsItsExpectationsAndPinnedHash() throws IOException {
     List<PinnedRun> pins = PinnedRun.readAll(Model.DEFAULT);
     return Catalog.files().stream()
+        .filter(file -> SEEDS > 0 || runsByDefault(Catalog.name(file), pins))
         .map(file -> DynamicTest.dynamicTest(file.toString(), () -> verify(file, pins)));
+  }
+
+  private static boolean runsByDefault(String name, List<PinnedRun> pins) {
+    return ALWAYS.contains(name)
+        || pins.stream().noneMatch(pin -> pin.file().equals(name) && pin.events() > MOST_EVENTS);
   }
 
   private static void verify(Path file, List<PinnedRun> allPins) {

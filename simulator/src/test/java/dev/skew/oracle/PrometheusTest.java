@@ -90,7 +90,8 @@ class PrometheusTest {
     RealTools.require("promtool");
     ScrapedRun run = WatchedRun.of(scenario, seconds).scrapedRun(scenario);
 
-    for (RulePack pack : RulePack.values()) {
+    for (RulePack pack :
+        Soak.ENABLED ? RulePack.values() : new RulePack[] {RulePack.TRUTH_HEALTH}) {
       Path tests = folder.resolve(pack + "-tests.yml");
       try (Writer out = Files.newBufferedWriter(tests)) {
         Path rules = Path.of("../scenarios/rules", pack.fileName()).toAbsolutePath();

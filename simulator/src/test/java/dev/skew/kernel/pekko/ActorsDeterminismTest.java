@@ -8,6 +8,7 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceListener;
+import dev.skew.testkit.Soak;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,26 +21,27 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** The same history in ten systems of one JVM, and in every other JVM. */
+/** The same history in all systems of one JVM, and in every other JVM. */
 class ActorsDeterminismTest {
 
   private static final int ACTORS = 20;
   private static final long END_NANOS = 60_000_000_000L;
+  private static final String HASH_OF_SEED_42 = "42f10c28cafc70a5";
 
   @Test
-  void tenSystemsTellOneHistory() {
+  void systemsOfOneJvmTellOneHistory() {
     Set<String> hashes = new TreeSet<>();
 
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < (Soak.ENABLED ? 10 : 2); i++) {
       hashes.add(run(42, (atNanos, event) -> {}));
     }
 
-    assertThat(hashes).containsExactly("42f10c28cafc70a5");
+    assertThat(hashes).containsExactly(HASH_OF_SEED_42);
   }
 
   @Test
   void anotherSeedTellsAnotherHistory() {
-    assertThat(run(43, (atNanos, event) -> {})).isNotEqualTo(run(42, (atNanos, event) -> {}));
+    assertThat(run(43, (atNanos, event) -> {})).isNotEqualTo(HASH_OF_SEED_42);
   }
 
   @Test

@@ -22,10 +22,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays every drill well and badly. {@code -Dskew.drill=REGEX} selects drills by name. */
+/**
+ * Plays drills well and badly: one for each system, or all in the soak profile. {@code
+ * -Dskew.drill=REGEX} selects drills by name.
+ */
 class CourseDrillsTest {
 
   private static final int SEEDS = Soak.ENABLED ? 10 : 1;
+
+  private static final String DRILLS =
+      System.getProperty(
+          "skew.drill", Soak.ENABLED ? ".*" : "member-down|primary-down|slow-reads|double-charges");
 
   /** The gold bound of resolution, and the time for which a recovery must hold. */
   private static final long PAST_GOLD_NANOS = 11 * SimTime.MINUTE;
@@ -51,7 +58,7 @@ class CourseDrillsTest {
 
   static Stream<Case> cases() {
     return Course.standard().drills().stream()
-        .filter(drill -> drill.name().matches(System.getProperty("skew.drill", ".*")))
+        .filter(drill -> drill.name().matches(DRILLS))
         .flatMap(drill -> LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> new Case(drill, seed)));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.Score.OfFault;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -14,6 +15,7 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class DrillTest {
@@ -61,7 +63,7 @@ class DrillTest {
 
   @Test
   void eachFaultIsScoredOnItsOwnAndTheDrillByTheWorst() {
-    Score score = score(CUT, FOUND);
+    Score score = scoreAfter3Minutes(FOUND);
 
     assertThat(score.faults())
         .extracting(each -> each.resolution().medal())
@@ -71,7 +73,7 @@ class DrillTest {
 
   @Test
   void whoeverDoesNothingFails() {
-    assertThat(score(CUT, "").faults())
+    assertThat(scoreAfter3Minutes("").faults())
         .extracting(OfFault::detection)
         .allSatisfy(mark -> assertThat(mark.evidence()).isEqualTo("not detected"));
   }
@@ -89,8 +91,7 @@ class DrillTest {
   @Test
   void wrongClaimsAndHintsCostTime() {
     Score score =
-        score(
-            CUT,
+        scoreAfter3Minutes(
             """
             21s hint
             22s claim partition etcd-0
@@ -206,11 +207,21 @@ class DrillTest {
                         act -> assertThat(act).endsWith("did you mean heal?")));
   }
 
+  /** Without a repair, the drill would go on for 35 minutes. */
+  private static Score scoreAfter3Minutes(String scriptText) {
+    return score(CUT, scriptText, OptionalLong.of(3 * SimTime.MINUTE));
+  }
+
   private static Score score(String scenarioText, String scriptText) {
+    return score(scenarioText, scriptText, OptionalLong.empty());
+  }
+
+  private static Score score(String scenarioText, String scriptText, OptionalLong until) {
     try {
       Scenario scenario = scenario(scenarioText);
       DrillScript script = DrillScript.read("script", scriptText, scenario);
-      return PlayedDrill.of(RunRequest.of(scenario, 1), script, RunListener.NONE).score();
+      return PlayedDrill.of(new RunRequest(scenario, 1, List.of(), until), script, RunListener.NONE)
+          .score();
     } catch (DrillSyntaxException wrong) {
       throw new AssertionError(wrong);
     }

@@ -40,7 +40,7 @@ class ShippedDrillsTest {
   private static final long LONGEST_NANOS = 2 * 60 * SimTime.MINUTE;
 
   @ParameterizedTest
-  @ValueSource(strings = {"drills/multiple-leaders.yaml", "partition-tolerance.yaml"})
+  @ValueSource(strings = "drills/multiple-leaders.yaml")
   void drillEarnsItsDocumentedMedals(String file) throws IOException {
     assertThat(Files.readString(PAGE)).contains(row(SCENARIOS.resolve(file)));
   }

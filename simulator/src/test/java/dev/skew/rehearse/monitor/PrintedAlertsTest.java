@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -165,6 +166,7 @@ class PrintedAlertsTest {
   }
 
   @Test
+  @Tag("soak")
   void conflictsOfAllNodesAreTooFewOnEach() {
     Alarms alarms = watch(CONFLICTS);
 

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lag and drift as the telemetry of whole runs shows them. */
@@ -41,6 +42,7 @@ class RunDashboardsTest {
       """;
 
   @Test
+  @Tag("soak")
   void storeLagRisesInThePartitionAndRecovers() throws IOException, ScenarioException {
     Monitoring run = watch(Files.readString(Path.of("../scenarios/truth-crisis.yaml")));
 

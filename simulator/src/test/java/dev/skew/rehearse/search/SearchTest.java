@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class SearchTest {
     "mysql, 1, replicas",
     "mysql, 2, replicas"
   })
+  @Tag("soak")
   void aRoleTooSmallForAMinorityIsSearchedOnItsOtherTargets(String role, int count, String target)
       throws Exception {
     String text =

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +38,7 @@ class ArchiveIT {
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
   void runsABuiltInScenarioWithTheSameTraceHash() throws Exception {
     String hash =
         new Terminal(new Simulation())
@@ -54,12 +57,14 @@ class ArchiveIT {
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
   void searchesTheDefaultScenarioWithBuiltInRules() throws Exception {
     assertThat(installation.bash(directory, "skew search --rules blind-spots/none --runs 2"))
         .contains("plain-cluster", "2 runs");
   }
 
   @Test
+  @Execution(ExecutionMode.CONCURRENT)
   void servesBuiltInScenarios() throws Exception {
     String script =
         """

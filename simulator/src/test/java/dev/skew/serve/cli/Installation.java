@@ -37,9 +37,13 @@ record Installation(Path home, Path bin) {
             .redirectOutput(output.toFile());
     builder.environment().merge("PATH", bin + ":", (path, first) -> first + path);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder
-        .environment()
-        .put("SKEW_CACHE", Soak.ENABLED ? bin.resolveSibling("cache").toString() : "off");
+    if (Soak.ENABLED) {
+      builder.environment().put("SKEW_CACHE", bin.resolveSibling("cache").toString());
+    } else {
+      // These runs are too short to repay a startup cache or the optimizing compiler.
+      builder.environment().put("SKEW_CACHE", "off");
+      builder.environment().put("SKEW_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    }
     Process process = builder.start();
     try {
       process.getOutputStream().close();

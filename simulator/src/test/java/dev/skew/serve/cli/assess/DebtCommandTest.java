@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class DebtCommandTest {
   }
 
   @Test
+  @Tag("soak")
   void builtInDecisionsAndTheirCopiesFindTheScenario(@TempDir Path folder) throws IOException {
     Path copy = Files.copy(Path.of(SHIPPED), folder.resolve("copy.yml"));
 
