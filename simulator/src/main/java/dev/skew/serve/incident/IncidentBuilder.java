@@ -6,6 +6,7 @@ import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentDocument.Event;
 import dev.skew.serve.incident.IncidentDocument.ScenarioChange;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
@@ -47,7 +49,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     List<Finding> findings = metrics == null ? List.of() : edits.findings(metrics);
     Draft draft = draft(content, edits.commands(), findings);
     Timeline timeline = content.timeline();
-    String yaml = draft.yaml();
+    String yaml = edits.withModel(draft.yaml());
     Incident incident =
         new Incident(timeline, clock(timeline, draft::virtualNanos), parser.apply(yaml), metrics);
     List<String> warnings = new ArrayList<>(content.warnings());
@@ -62,7 +64,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         new Header(id, content.name(), revision, false, edits.fit()),
         incident,
         events,
-        new Texts(yaml, draft.hasFaults() ? draft.drillYaml() : "", warnings));
+        new Texts(yaml, draft.hasFaults() ? edits.withModel(draft.drillYaml()) : "", warnings));
   }
 
   Built builtIn(BuiltInIncident given) {
@@ -80,9 +82,9 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             given.scenarioText(), BuiltInDrill.of(incident, given.scenarioText()), List.of()));
   }
 
-  /** Changes with the scenario, so that an upgrade outdates stored analyses. */
+  /** Changes with the scenario and the model, so that an upgrade outdates stored analyses. */
   static int revision(BuiltInIncident given) {
-    return given.scenarioText().hashCode() & Integer.MAX_VALUE;
+    return Objects.hash(given.scenarioText(), Model.DEFAULT.number()) & Integer.MAX_VALUE;
   }
 
   /** Applies the user's commands, which are numbered as in {@link Edits}. */

@@ -3,6 +3,7 @@ package dev.skew.serve.incident;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
@@ -147,9 +148,12 @@ public final class Incidents implements AutoCloseable {
       throw IncidentException.invalid(
           "there is nothing to fit; import the incident with a metrics dump that shows a fault");
     }
-    Map<Integer, String> commands = edits(input).commands();
+    Edits before = edits(input);
     Function<List<Finding>, Scenario> scenario =
-        findings -> IncidentBuilder.draft(content, commands, findings).scenario();
+        findings -> {
+          Draft draft = IncidentBuilder.draft(content, before.commands(), findings);
+          return builder.parser().apply(before.withModel(draft.yaml()));
+        };
     Function<SimulationRunner, Object> compute =
         runner -> {
           FitResult result =
