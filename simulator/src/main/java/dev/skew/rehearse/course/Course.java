@@ -5,13 +5,17 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.DrillPart;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Recovery drills in the order in which a trainee takes them.
@@ -20,7 +24,8 @@ import java.util.Set;
  */
 public record Course(List<CourseDrill> drills) {
 
-  private static final String DIRECTORY = "/course/";
+  /** The files of a model are read on first use. */
+  private static final Map<Model, Course> BUILT_IN = new ConcurrentHashMap<>();
 
   public Course {
     if (drills.isEmpty()) {
@@ -29,20 +34,19 @@ public record Course(List<CourseDrill> drills) {
     drills = drills.stream().sorted(Comparator.comparing(CourseDrill::level)).toList();
   }
 
-  /** The holder reads the files on first use. */
-  private static final class BuiltIn {
-    static final Course COURSE =
-        new Course(
-            file("index.txt")
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(Course::read)
-                .toList());
-  }
-
   /** The built-in course. */
   public static Course standard() {
-    return BuiltIn.COURSE;
+    return of(Model.DEFAULT);
+  }
+
+  /** The built-in course of a model. Models that share a course get that of the latest of them. */
+  public static Course of(Model model) {
+    Model latest =
+        Stream.of(Model.values())
+            .filter(each -> each.trainingDirectory().equals(model.trainingDirectory()))
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    return BUILT_IN.computeIfAbsent(latest, Course::read);
   }
 
   public List<CourseDrill> drills(Level level) {
@@ -69,25 +73,34 @@ public record Course(List<CourseDrill> drills) {
     return open.get(new Seed(seed).fork("course", "surprise").random().nextInt(open.size()));
   }
 
-  private static CourseDrill read(String name) {
-    String text = file(name + ".yaml");
+  private static Course read(Model model) {
+    return new Course(
+        file(model, "index.txt")
+            .lines()
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .map(name -> read(model, name))
+            .toList());
+  }
+
+  private static CourseDrill read(Model model, String name) {
+    String text = file(model, name + ".yaml");
     try {
-      Scenario scenario = ScenarioReader.read(name + ".yaml", text);
+      Scenario scenario = ScenarioReader.read(name + ".yaml", text, model);
       String wanted = scenario.drill().map(DrillPart::runbook).orElse("");
       Runbook runbook =
-          RunbookPack.standard().stream()
+          RunbookPack.of(model).stream()
               .filter(each -> each.name().equals(wanted))
               .findFirst()
               .orElseThrow(
                   () ->
                       new IllegalStateException("the built-in drill " + name + " has no runbook"));
-      return new CourseDrill(scenario, text, runbook, file(name + ".sh"));
+      return new CourseDrill(scenario, text, runbook, file(model, name + ".sh"));
     } catch (ScenarioException e) {
       throw new IllegalStateException("invalid built-in drill: " + e.getMessage(), e);
     }
   }
 
-  private static String file(String name) {
-    return BundledText.read(Course.class, DIRECTORY + name);
+  private static String file(Model model, String name) {
+    return BundledText.read(Course.class, model.trainingDirectory() + "course/" + name);
   }
 }

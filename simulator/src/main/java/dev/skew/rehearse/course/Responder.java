@@ -69,7 +69,7 @@ public record Responder(String script, Duration pace) {
     if (scenario.drill().flatMap(part -> part.level()).isEmpty()) {
       return List.of();
     }
-    return Course.standard()
+    return Course.of(scenario.model())
         .find(scenario.name())
         .filter(drill -> drill.scenario().model() == scenario.model())
         .filter(drill -> drill.scenario().timeline().equals(scenario.timeline()))

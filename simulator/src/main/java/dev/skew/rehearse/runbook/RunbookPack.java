@@ -3,12 +3,14 @@ package dev.skew.rehearse.runbook;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** The runbooks that come with the program. */
@@ -47,17 +49,25 @@ public final class RunbookPack {
           "duplicate-writes",
           "timeout-chain");
 
+  /** By directory. Reading them takes a while, and not every start needs them. */
+  private static final Map<String, List<Runbook>> SHIPPED = new ConcurrentHashMap<>();
+
   private RunbookPack() {}
-
-  /** Reading them takes a while, and not every start needs them. */
-  private static final class Shipped {
-
-    static final List<Runbook> ALL = NAMES.stream().map(name -> read(name, text -> text)).toList();
-  }
 
   /** All of them, what hurts most first. */
   public static List<Runbook> standard() {
-    return Shipped.ALL;
+    return of(Model.DEFAULT);
+  }
+
+  /** Those of a model. A frozen model lacks the runbooks that were added after its release. */
+  public static List<Runbook> of(Model model) {
+    return SHIPPED.computeIfAbsent(
+        model.trainingDirectory(),
+        directory ->
+            NAMES.stream()
+                .filter(name -> RunbookPack.class.getResource(directory + file(name)) != null)
+                .map(name -> read(model, name, text -> text))
+                .toList());
   }
 
   /** With a team's own before them, or in the place of a shipped one of the same name. */
@@ -68,21 +78,37 @@ public final class RunbookPack {
     return List.copyOf(all.values());
   }
 
-  /** Adapts the queries of the built-in runbooks among these to the monitoring profile. */
+  /**
+   * Replaces the built-in runbooks among these with those of the run's model, and adapts their
+   * queries to the monitoring profile.
+   */
   static List<Runbook> adapted(List<Runbook> runbooks, Monitoring monitoring) {
-    if (monitoring.profile().equals(MonitoringProfile.DEFAULT)) {
-      return List.copyOf(runbooks);
+    Model model = monitoring.scenario().model();
+    boolean isAdapted = !monitoring.profile().equals(MonitoringProfile.DEFAULT);
+    List<Runbook> adapted = new ArrayList<>();
+    for (Runbook given : runbooks) {
+      if (!standard().contains(given)) {
+        adapted.add(given);
+        continue;
+      }
+      of(model).stream()
+          .filter(each -> each.name().equals(given.name()))
+          .map(
+              each ->
+                  isAdapted ? read(model, each.name(), monitoring.builtInQueries()::adapt) : each)
+          .forEach(adapted::add);
     }
-    BuiltInQueries queries = monitoring.builtInQueries();
-    return runbooks.stream()
-        .map(each -> standard().contains(each) ? read(each.name(), queries::adapt) : each)
-        .toList();
+    return List.copyOf(adapted);
   }
 
-  private static Runbook read(String name, UnaryOperator<String> adapt) {
-    String file = "runbooks/" + name + ".yml";
+  private static String file(String name) {
+    return "runbooks/" + name + ".yml";
+  }
+
+  private static Runbook read(Model model, String name, UnaryOperator<String> adapt) {
+    String file = file(name);
     try {
-      String text = BundledText.read(RunbookPack.class, "/" + file);
+      String text = BundledText.read(RunbookPack.class, model.trainingDirectory() + file);
       return Runbook.read(file, adapt.apply(text), line -> Optional.empty());
     } catch (BadFileException e) {
       throw new IllegalStateException("a shipped runbook is wrong: " + e.getMessage(), e);

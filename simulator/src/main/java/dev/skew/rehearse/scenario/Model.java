@@ -123,6 +123,14 @@ public enum Model {
     };
   }
 
+  /** The class path directory that holds its {@code runbooks} and {@code course}. */
+  public String trainingDirectory() {
+    return switch (this) {
+      case V1, V2 -> "/models/2/";
+      case V3 -> "/";
+    };
+  }
+
   /** The settings that apply where a scenario file gives none. */
   Machinery machinery() {
     return machinery;

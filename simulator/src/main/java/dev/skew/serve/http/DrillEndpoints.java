@@ -145,7 +145,7 @@ final class DrillEndpoints {
     }
     boolean isOver = world.isOver();
     Scenario scenario = world.request().scenario();
-    CourseDrill drill = Course.standard().find(training.drill()).orElse(null);
+    CourseDrill drill = Course.of(scenario.model()).find(training.drill()).orElse(null);
     Optional<Briefing> briefing =
         drill == null
             ? scenario

@@ -1,6 +1,7 @@
 package dev.skew.serve.http;
 
 import dev.skew.rehearse.course.Course;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.shell.Shell;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
@@ -123,8 +124,9 @@ record DrillTools(Sandboxes sandboxes, DrillEndpoints drill, Call call, String w
 
   private ShellAnswer briefing() {
     Optional<Training> training = Optional.ofNullable(call.sandbox().plan().training());
+    Model model = Model.of(call.sandbox().plan().model());
     return training
-        .flatMap(each -> Course.standard().find(each.drill()))
+        .flatMap(each -> Course.of(model).find(each.drill()))
         .map(each -> ShellAnswer.of(Briefing.of(each, training.get().isSurprise()).plainText()))
         .orElseGet(() -> ShellAnswer.failure(1, "briefing: only course drills have a briefing"));
   }

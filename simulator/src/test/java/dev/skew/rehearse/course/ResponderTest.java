@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.DrillScript.Typed;
 import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -82,6 +84,15 @@ class ResponderTest {
 
     assertThat(Responder.reference(request)).anyMatch(typed -> typed.line().startsWith("claim "));
     assertThat(Responder.reference(changed)).isEmpty();
+  }
+
+  @Test
+  void anAttemptOfAFrozenModelKeepsItsReference() {
+    Scenario released = Course.of(Model.V2).find("member-down").orElseThrow().scenario();
+
+    assertThat(released.model()).isEqualTo(Model.V2);
+    assertThat(Responder.reference(RunRequest.of(released, 3)))
+        .anyMatch(typed -> typed.line().startsWith("claim "));
   }
 
   @Test
