@@ -32,10 +32,10 @@ class FrozenModelsTest {
       List.of(
           ". trace-hashes commands/",
           ". series ",
-          "1 trace-hashes scenarios/(automatic-remedy|careless-failover|double-vote).yaml 42",
-          "1 trace-hashes scenarios/(honest-but-late|incidents/leap-second-2017).yaml 42",
+          "1 trace-hashes scenarios/(careless-failover|double-vote).yaml 42",
+          "1 trace-hashes scenarios/honest-but-late.yaml 42",
           "1 trace-hashes scenarios/(debt/carts|fidelity/packet-loss-10).yaml 42",
-          "2 trace-hashes scenarios/(careless-failover|double-vote|honest-but-late).yaml",
+          "2 trace-hashes scenarios/(double-vote|honest-but-late).yaml",
           "2 trace-hashes scenarios/(debt/carts|fidelity/packet-loss-10|time/falseticker).yaml",
           "2 trace-hashes scenarios/(hosts/memory-leak|kubernetes/node-lost).yaml",
           "2 trace-hashes scenarios/(mysql/binlog-fills-disk|store/deleted-rows-return).yaml",

@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,8 +23,17 @@ record ReleaseFixture(String commit) {
     return Path.of("src/test/resources/releases", commit, name);
   }
 
-  JsonNode json(String name) throws IOException {
-    return RunningServer.json(Files.readString(file(name)));
+  JsonNode json(String name) {
+    try {
+      return RunningServer.json(Files.readString(file(name)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The entries of one list in the manifest; none if the release does not have that list. */
+  List<JsonNode> manifest(String key) {
+    return json("manifest.json").path(key).valueStream().toList();
   }
 
   /** Copies the SQLite journal into a data directory. */

@@ -4,26 +4,14 @@ import static dev.skew.serve.http.JsonCompatibility.differences;
 import static dev.skew.serve.http.RunningServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.skew.rehearse.recording.Recording;
-import dev.skew.rehearse.recording.RecordingReader;
-import dev.skew.rehearse.recording.ReplayComparison;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.journal.PostgresServer;
-import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.RunJson;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.StringWriter;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -34,78 +22,132 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Data stored by release 46efa10e opens and gives the responses that the release gave. */
+/** Data stored by each release opens and gives the responses that the release gave. */
 class ReleaseFixtureTest {
 
-  private static final ReleaseFixture RELEASE = new ReleaseFixture("46efa10e");
+  private static final ReleaseFixture FIRST = new ReleaseFixture("46efa10e");
+  private static final ReleaseFixture SECOND = new ReleaseFixture("f93305c2");
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
+  /** The second release has a half-played drill, which its last requests play to the end. */
+  private static final Pattern LASTING = Pattern.compile("answers/(?!course-half).*-(state|score)");
+
+  static Stream<Arguments> recordings() {
+    return entries("recordings");
+  }
+
+  static Stream<Arguments> progressFiles() {
+    return entries("progress");
+  }
+
+  private static Stream<Arguments> entries(String key) {
+    return Stream.of(FIRST, SECOND)
+        .flatMap(
+            release -> release.manifest(key).stream().map(each -> Arguments.of(release, each)));
+  }
+
+  @Test
+  void theCopiesAreComplete() {
+    assertThat(recordings()).hasSize(4 + 7);
+    assertThat(progressFiles()).hasSize(2);
+    assertThat(FIRST.manifest("questions")).hasSize(37);
+    assertThat(SECOND.manifest("questions")).hasSize(163);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"etcd", "store", "mysql", "services"})
-  void recordingReplaysWithItsReleasedResult(String name) throws Exception {
-    String text = Files.readString(RELEASE.file("recordings/" + name + ".recording"));
-    Recording recording = RecordingReader.read(new StringReader(text));
-    Scenario scenario = ScenarioReader.read(name, recording.scenarioText(), recording.model());
-    RunRequest request =
-        new RunRequest(scenario, recording.seed(), recording.commands(), recording.untilNanos());
-    ReplayComparison comparison = new ReplayComparison(recording);
+  @MethodSource("recordings")
+  void recordingReplaysWithItsReleasedResult(ReleaseFixture release, JsonNode entry) {
+    String file = release.file(entry.get("file").asText()).toString();
 
-    ObjectNode result = toJson(new Simulation().run(request, comparison));
+    Terminal.Answer replay = Terminal.wired().type("replay", file, "--format", "json");
 
-    result
-        .putObject("replay")
-        .put("equal", comparison.isEqual())
-        .put("equalCheckpoints", comparison.equalCheckpoints())
-        .put("whole", recording.flaw().isEmpty())
-        .put("recordedBy", recording.version());
-    JsonNode released = RELEASE.json("answers/recording-" + name + ".json").get(0);
-    assertThat(differences(name, released, result)).isEmpty();
+    assertThat(replay.exitCode()).as(replay.err()).isZero();
+    JsonNode released = release.json(entry.get("answer").asText());
+    assertThat(differences(file, released, jsonLines(replay.out().lines()))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("progressFiles")
+  void progressFileShowsItsAttempts(ReleaseFixture release, JsonNode entry, @TempDir Path folder)
+      throws IOException {
+    Path copy = Files.copy(release.file(entry.get("file").asText()), folder.resolve("progress"));
+    List<String> arguments = new ArrayList<>(List.of("train", "--progress", copy.toString()));
+    arguments.addAll(texts(entry.get("arguments")));
+
+    Terminal.Answer train = Terminal.wired().type(arguments.toArray(String[]::new));
+
+    assertThat(train.exitCode()).as(train.err()).isZero();
+    assertThat(train.err()).doesNotContain(copy.toString());
+    for (JsonNode words : release.json(entry.get("answer").asText())) {
+      assertThat(train.out().lines())
+          .anySatisfy(
+              line ->
+                  assertThat(line.split(" +"))
+                      .containsSubsequence(texts(words).toArray(String[]::new)));
+    }
   }
 
   @Test
-  void sqliteJournalGivesTheReleasedResponses(@TempDir Path data) throws Exception {
-    RELEASE.copyJournal(data);
+  void sqliteJournalOfTheFirstReleaseGivesItsResponses(@TempDir Path data) throws Exception {
+    FIRST.copyJournal(data);
 
-    assertCompatibleAcrossRestart(data, "");
+    assertCompatible(FIRST, data, "");
+    assertCompatibleAfterRestart(FIRST, data, "");
   }
 
   @Test
-  void postgresJournalGivesTheReleasedResponses(
+  void sqliteJournalOfTheSecondReleaseGivesItsResponses(@TempDir Path data) throws Exception {
+    SECOND.copyJournal(data);
+
+    assertCompatible(SECOND, data, "");
+    if (Soak.ENABLED) {
+      assertCompatibleAfterRestart(SECOND, data, "");
+    }
+  }
+
+  @Test
+  void postgresJournalOfTheFirstReleaseGivesItsResponses(
       @TempDir Path database, @TempDir Path scratch, @TempDir Path data) throws Exception {
     try (PostgresServer postgres = PostgresServer.in(database)) {
       String url = postgres.url("postgres");
-      RELEASE.copyJournalToPostgres(url, scratch);
-
-      assertCompatibleAcrossRestart(
-          data,
+      FIRST.copyJournalToPostgres(url, scratch);
+      String settings =
           "journal { kind = postgresql, url = \"%s\", user = %s, password = %s }"
-              .formatted(url, PostgresServer.USER, PostgresServer.PASSWORD));
+              .formatted(url, PostgresServer.USER, PostgresServer.PASSWORD);
+
+      assertCompatible(FIRST, data, settings);
+      assertCompatibleAfterRestart(FIRST, data, settings);
     }
   }
 
-  private static void assertCompatibleAcrossRestart(Path data, String settings) throws Exception {
-    List<JsonNode> requests = new ArrayList<>();
-    RELEASE.json("manifest.json").get("questions").forEach(requests::add);
-    List<JsonNode> statesAndScore =
-        requests.stream()
-            .filter(each -> each.get("answer").asText().matches(".*-(state|score).*"))
-            .toList();
-    assertThat(requests).hasSize(37);
-    assertThat(statesAndScore).hasSize(8);
-
+  private static void assertCompatible(ReleaseFixture release, Path data, String settings)
+      throws Exception {
     try (RunningServer server = new RunningServer(data, settings)) {
-      assertThat(routes(server)).containsAll(Files.readAllLines(RELEASE.file("routes.txt")));
-      assertThat(incompatibilities(server, requests)).as("after the upgrade").isEmpty();
+      assertThat(routes(server)).containsAll(Files.readAllLines(release.file("routes.txt")));
+      assertThat(incompatibilities(release, server, release.manifest("questions"))).isEmpty();
     }
+  }
+
+  private static void assertCompatibleAfterRestart(
+      ReleaseFixture release, Path data, String settings) throws Exception {
+    List<JsonNode> statesAndScores =
+        release.manifest("questions").stream()
+            .filter(each -> LASTING.matcher(each.get("answer").asText()).lookingAt())
+            .toList();
+    assertThat(statesAndScores).hasSizeGreaterThanOrEqualTo(8);
     try (RunningServer server = new RunningServer(data, settings)) {
-      assertThat(incompatibilities(server, statesAndScore)).as("after a restart").isEmpty();
+      assertThat(incompatibilities(release, server, statesAndScores))
+          .as("after a restart")
+          .isEmpty();
     }
   }
 
@@ -119,20 +161,21 @@ class ReleaseFixtureTest {
     return routes;
   }
 
-  private static List<String> incompatibilities(RunningServer server, List<JsonNode> requests)
-      throws Exception {
+  private static List<String> incompatibilities(
+      ReleaseFixture release, RunningServer server, List<JsonNode> requests) throws Exception {
     List<String> found = new ArrayList<>();
     for (JsonNode request : requests) {
       String name = request.get("answer").asText();
-      String path = request.get("path").asText();
-      JsonNode released = RELEASE.json(name);
+      JsonNode released = release.json(name);
       HttpResponse<Stream<String>> response = send(server, request);
       try (Stream<String> lines = response.body()) {
         assertThat(response.statusCode()).as(name).isEqualTo(request.get("status").asInt());
         JsonNode current =
-            path.endsWith("/events")
-                ? events(lines.iterator(), released.size())
-                : json(String.join("\n", lines.toList()));
+            switch (response.headers().firstValue("Content-Type").orElse("").split(";", 2)[0]) {
+              case "text/event-stream" -> events(lines.iterator(), released.size());
+              case "application/x-ndjson" -> jsonLines(lines);
+              default -> json(String.join("\n", lines.toList()));
+            };
         if (request.has("answered")) {
           int entries = released.get("history").size();
           released = storedMaturity(released, request.get("answered"), entries);
@@ -193,14 +236,11 @@ class ReleaseFixtureTest {
     return stored;
   }
 
-  private static ObjectNode toJson(Report report) throws IOException {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator generator = new JsonFactory().createGenerator(text)) {
-      generator.writeStartObject();
-      RunJson.write(generator, new FinishedRun(report, 1));
-      RunJson.timeline(generator, report);
-      generator.writeEndObject();
-    }
-    return (ObjectNode) json(text.toString());
+  private static JsonNode jsonLines(Stream<String> lines) {
+    return NODES.arrayNode().addAll(lines.map(line -> json(line)).toList());
+  }
+
+  private static List<String> texts(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).toList();
   }
 }

@@ -47,7 +47,8 @@ class ModelOptionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', '', 2",
+    "'', '', 3",
+    "model: 2, '', 2",
     "model: 1, '', 1",
     "'', ' --model 1', 1",
     "model: 2, ' --model 1', 1",
