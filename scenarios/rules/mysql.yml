@@ -34,19 +34,18 @@ groups:
     annotations:
       summary: "{{ $value | humanize }} statements per second are slow on {{ $labels.instance }}"
       remedy: check their state in SHOW PROCESSLIST
-  # A stalled disk leaves a sync pending. A full one does not, and shows only in the process list
-  # (--collect.info_schema.processlist).
-  - record: instance:mysql_commit_wait_seconds:mean
+  # A stalled disk leaves a sync pending. A full one does not, but it blocks SHOW BINARY LOGS, so
+  # the series of --collect.binlog_size disappear.
+  - record: instance:mysql_binlog_blocked:bool
     expr: |
-      max without (command, state) (
-        mysql_info_schema_processlist_seconds{state="waiting_for_handler_commit"}
-        / mysql_info_schema_processlist_threads{state="waiting_for_handler_commit"})
-      or 0 * (mysql_up == 1)
+      (mysql_global_variables_log_bin == 1 unless mysql_binlog_size_bytes)
+      and on (job) last_over_time(mysql_binlog_size_bytes[5m])
+      or 0 * mysql_binlog_size_bytes
   - alert: MysqlCommitsStalled
     expr: |
       last_over_time(mysql_global_status_innodb_os_log_pending_fsyncs[5m]) > 0
       unless increase(mysql_global_status_innodb_os_log_fsyncs[1m]) > 0
-      or last_over_time(instance:mysql_commit_wait_seconds:mean[5m]) > 10
+      or last_over_time(instance:mysql_binlog_blocked:bool[5m]) == 1
     for: 30s
     labels: {severity: page, team: data-platform}
     annotations:

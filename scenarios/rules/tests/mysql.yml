@@ -6,11 +6,8 @@ tests:
 - name: commits wait for a full disk with no sync pending, until the connections run out
   interval: 15s
   input_series:
-  - {series: 'mysql_up{instance="db-0"}', values: '1x7 0x7 1x8'}
-  - series: 'mysql_info_schema_processlist_threads{instance="db-0",command="query",state="waiting_for_handler_commit"}'
-    values: '_x2 2x5 stale'
-  - series: 'mysql_info_schema_processlist_seconds{instance="db-0",command="query",state="waiting_for_handler_commit"}'
-    values: '_x2 0+30x5 stale'
+  - {series: 'mysql_global_variables_log_bin{instance="db-0"}', values: '1x7 stale _x7 1x8'}
+  - {series: 'mysql_binlog_size_bytes{instance="db-0"}', values: '900x2 stale _x12 500x8'}
   alert_rule_test:
   - {eval_time: 1m, alertname: MysqlCommitsStalled, exp_alerts: []}
   - eval_time: 3m30s
@@ -22,14 +19,10 @@ tests:
         remedy: check df; PURGE BINARY LOGS needs some free space, so delete a file first
   - {eval_time: 4m15s, alertname: MysqlCommitsStalled, exp_alerts: []}
 
-- name: many short commits are no stall
+- name: an exporter without the collector is no stall
   interval: 15s
   input_series:
-  - {series: 'mysql_up{instance="db-0"}', values: '1x12'}
-  - series: 'mysql_info_schema_processlist_threads{instance="db-0",command="query",state="waiting_for_handler_commit"}'
-    values: '50x12'
-  - series: 'mysql_info_schema_processlist_seconds{instance="db-0",command="query",state="waiting_for_handler_commit"}'
-    values: '100x12'
+  - {series: 'mysql_global_variables_log_bin{instance="db-0"}', values: '1x12'}
   alert_rule_test:
   - {eval_time: 3m, alertname: MysqlCommitsStalled, exp_alerts: []}
 

@@ -25,6 +25,12 @@ import static dev.skew.world.replica.ServerCounter.ROWS_INSERTED;
 import static dev.skew.world.replica.ServerCounter.ROWS_READ;
 import static dev.skew.world.replica.ServerCounter.ROWS_UPDATED;
 import static dev.skew.world.replica.ServerCounter.SELECTS;
+import static dev.skew.world.replica.ServerCounter.SEMI_SYNC_NET_WAITS;
+import static dev.skew.world.replica.ServerCounter.SEMI_SYNC_NO_TIMES;
+import static dev.skew.world.replica.ServerCounter.SEMI_SYNC_NO_TX;
+import static dev.skew.world.replica.ServerCounter.SEMI_SYNC_TX_WAITS;
+import static dev.skew.world.replica.ServerCounter.SEMI_SYNC_TX_WAIT_MICROS;
+import static dev.skew.world.replica.ServerCounter.SEMI_SYNC_YES_TX;
 import static dev.skew.world.replica.ServerCounter.SLOW_QUERIES;
 import static dev.skew.world.replica.ServerCounter.THREADS_CREATED;
 import static dev.skew.world.replica.ServerCounter.UPDATES;
@@ -36,6 +42,7 @@ import dev.skew.world.replica.ServerCounter;
 import dev.skew.world.replica.ServerThread.State;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -73,10 +80,21 @@ final class GlobalStatus {
           Metric.gauge(PREFIX + "buffer_pool_pages", "Buffer pool pages by state."),
           "state");
 
+  /** All that exist without a plugin. */
   static final List<Reading> ALL =
       Stream.of(connections(), statements(), handlers(), tables(), innodb(), locks())
           .flatMap(List::stream)
           .toList();
+
+  static final PluginReadings READINGS =
+      new PluginReadings(
+          ALL,
+          semiSyncSource(),
+          List.of(
+              flag(
+                  "Rpl_semi_sync_replica_status",
+                  "Whether the I/O thread acknowledges transactions.",
+                  r -> r.view().semiSync().isReplicaOn())));
 
   /** Counters with a common prefix, which the exporter turns into one metric with a label. */
   private record Family(String prefix, Metric metric, String label) {
@@ -98,7 +116,7 @@ final class GlobalStatus {
         of(
             "Aborted_connects",
             "Failed connection attempts.",
-            sum(CONNECTS_OVER_LIMIT, CONNECTS_LOCKED)),
+            sum(CONNECTS_OVER_LIMIT, CONNECTS_LOCKED, ServerCounter.CONNECTS_ABORTED)),
         of("Locked_connects", "Attempts to use a locked account.", sum(CONNECTS_LOCKED)),
         ERRORS.of("max_connections", sum(CONNECTS_OVER_LIMIT)),
         of(
@@ -112,8 +130,8 @@ final class GlobalStatus {
         of("Threads_connected", "Open connections.", r -> r.view().connections() + 1L),
         of(
             "Threads_running",
-            "Connections that are not sleeping.",
-            r -> r.view().connections() - r.threadsIn(State.SLEEPING) + 1),
+            "Connections that are not sleeping, and the event scheduler.",
+            r -> r.view().connections() - r.threadsIn(State.SLEEPING) + (ProcessList.hasBackgroundThreads(r) ? 2 : 1)),
         of("Threads_cached", "Threads in the thread cache.", r -> r.view().cachedThreads()),
         of("Threads_created", "Threads created for connections.", sum(THREADS_CREATED)),
         of("Bytes_received", "Bytes received from clients and servers.", sum(BYTES_RECEIVED)),
@@ -198,7 +216,7 @@ final class GlobalStatus {
         of(
             "Innodb_os_log_pending_fsyncs",
             "Log syncs in progress.",
-            r -> r.view().isSyncing() ? 1 : 0));
+            r -> r.view().isSyncing() && !FullDisk.blocksLog(r) ? 1 : 0));
   }
 
   private static List<Reading> locks() {
@@ -222,9 +240,44 @@ final class GlobalStatus {
             sum(MAX_LOCK_WAIT_MILLIS)));
   }
 
+  private static List<Reading> semiSyncSource() {
+    String prefix = "Rpl_semi_sync_source_";
+    return List.of(
+        flag(
+            prefix + "status",
+            "Whether commits wait for a replica; 0 after a timeout.",
+            r -> r.view().semiSync().isSourceOn()),
+        of(prefix + "clients", "Semi-synchronous replicas.", r -> r.view().semiSync().clients()),
+        of(
+            prefix + "wait_sessions",
+            "Sessions waiting for an acknowledgment.",
+            r -> r.view().semiSync().waitSessions()),
+        of(prefix + "yes_tx", "Commits that were acknowledged.", sum(SEMI_SYNC_YES_TX)),
+        of(prefix + "no_tx", "Commits that were not acknowledged.", sum(SEMI_SYNC_NO_TX)),
+        of(prefix + "no_times", "Fallbacks to asynchronous replication.", sum(SEMI_SYNC_NO_TIMES)),
+        of(prefix + "net_waits", "Acknowledgments requested.", sum(SEMI_SYNC_NET_WAITS)),
+        of(prefix + "net_wait_time", "Deprecated; always 0.", r -> 0),
+        of(prefix + "net_avg_wait_time", "Deprecated; always 0.", r -> 0),
+        of(prefix + "tx_waits", "Waits for an acknowledgment.", sum(SEMI_SYNC_TX_WAITS)),
+        of(prefix + "tx_wait_time", "Microseconds of those waits.", sum(SEMI_SYNC_TX_WAIT_MICROS)),
+        of(
+            prefix + "tx_avg_wait_time",
+            "Mean wait in microseconds.",
+            r -> r.sum(SEMI_SYNC_TX_WAIT_MICROS) / Math.max(1, r.sum(SEMI_SYNC_TX_WAITS))),
+        of(prefix + "timefunc_failures", "Failed reads of the clock; always 0.", r -> 0),
+        of(prefix + "wait_pos_backtraverse", "Waits that began out of order; always 0.", r -> 0));
+  }
+
+  private static Reading flag(String name, String help, Predicate<ServerReport> isOn) {
+    return new Reading(name, metric(name, help), Labels.EMPTY, r -> isOn.test(r) ? "ON" : "OFF");
+  }
+
+  private static Metric metric(String name, String help) {
+    return Metric.untyped(PREFIX + name.toLowerCase(Locale.ROOT), help);
+  }
+
   private static Reading of(String name, String help, ToLongFunction<ServerReport> value) {
-    Metric metric = Metric.untyped(PREFIX + name.toLowerCase(Locale.ROOT), help);
-    return new Reading(name, metric, Labels.EMPTY, value::applyAsLong);
+    return new Reading(name, metric(name, help), Labels.EMPTY, value::applyAsLong);
   }
 
   private static ToLongFunction<ServerReport> sum(ServerCounter... counters) {

@@ -14,10 +14,34 @@ final class GlobalVariables {
 
   static final long TABLE_OPEN_CACHE = 4_000;
 
+  /** All that exist without a plugin. */
   static final List<Reading> ALL =
       Stream.of(sessions(), replication(), storage(), identity()).flatMap(List::stream).toList();
 
+  private static final List<Reading> OF_SOURCE_PLUGIN =
+      List.of(
+          of(ServerVariable.RPL_SEMI_SYNC_SOURCE_ENABLED, "Whether commits wait for a replica."),
+          of(ServerVariable.RPL_SEMI_SYNC_SOURCE_TIMEOUT, "Milliseconds that a commit waits."),
+          of("rpl_semi_sync_source_wait_for_replica_count", "Replicas to wait for.", r -> 1),
+          of(
+              "rpl_semi_sync_source_wait_no_replica",
+              "Whether commits wait while no replica is connected.",
+              r -> "ON"),
+          Reading.text("rpl_semi_sync_source_wait_point", r -> "AFTER_SYNC"));
+
+  private static final List<Reading> OF_REPLICA_PLUGIN =
+      List.of(
+          of(
+              ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED,
+              "Whether the I/O thread acknowledges transactions, from its next start."));
+
+  static final PluginReadings READINGS = new PluginReadings(ALL, OF_SOURCE_PLUGIN, OF_REPLICA_PLUGIN);
+
   private GlobalVariables() {}
+
+  static boolean exists(ServerVariable variable, ServerReport server) {
+    return variable.plugin().map(server.view()::hasPlugin).orElse(true);
+  }
 
   private static List<Reading> sessions() {
     return List.of(
@@ -79,6 +103,7 @@ final class GlobalVariables {
   private static List<Reading> identity() {
     return List.of(
         Reading.text("version", r -> r.config().versionText()),
+        Reading.text("lock_wait_timeout", r -> (long) r.view().variable(ServerVariable.LOCK_WAIT_TIMEOUT)),
         Reading.text("port", r -> 3306),
         Reading.text("datadir", r -> "/var/lib/mysql/"),
         Reading.text("binlog_format", r -> "ROW"),
@@ -86,8 +111,8 @@ final class GlobalVariables {
         Reading.text("clone_max_data_bandwidth", r -> SourceFaults.CLONE_MIB_PER_SECOND),
         Reading.text("hostname", r -> r.node().self().name()),
         Reading.text("server_uuid", r -> r.node().self().name()),
-        Reading.text("gtid_executed", r -> r.node().executed().toString()),
-        Reading.text("gtid_purged", r -> r.node().purged().toString()));
+        Reading.text("gtid_executed", r -> ReplicaColumns.text(r.node().executed())),
+        Reading.text("gtid_purged", r -> ReplicaColumns.text(r.node().purged())));
   }
 
   /** A server without a limit shows the highest that MySQL accepts. */
@@ -106,6 +131,9 @@ final class GlobalVariables {
         help,
         report -> {
           double value = report.view().variable(variable);
+          if (variable.isSwitch()) {
+            return value == 0 ? "OFF" : "ON";
+          }
           return value == Math.rint(value) ? (Object) (long) value : (Object) value;
         });
   }

@@ -8,11 +8,23 @@ import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 
 /**
- * What the table would hold that pt-heartbeat writes to on the primary every second. Nobody writes
- * there; a replica would have the newest row where it has all that its source has and is connected
- * with it, and else one as old as what it executed last.
+ * An estimate of pt-heartbeat's table, for runs in which nothing writes heartbeats. A replica has
+ * the newest row if it is connected and has all that its source has, and otherwise one as old as
+ * its last transaction.
  */
 record HeartbeatTable(Cluster cluster, ReplicationObservation servers) {
+
+  /** Whether heartbeats are rows that the primary writes. */
+  static boolean exists(ServerReport server) {
+    return !server.config().settings().heartbeatInterval().isZero();
+  }
+
+  static void checkExists(ServerReport server) {
+    if (!exists(server)) {
+      throw StatementException.unsupported(
+          "there is no heartbeat table, because replication.server.heartbeatInterval is 0s");
+    }
+  }
 
   Optional<Heartbeat> read(MysqlNode node) {
     NodeId source = node.source().orElse(null);

@@ -2,9 +2,10 @@ package dev.skew.system.mysql;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Dates;
-import dev.skew.world.replica.ServerThread;
-import dev.skew.world.replica.ServerView;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The simulated parts of {@code SHOW ENGINE INNODB STATUS}. */
 record InnodbStatus(ServerReport server) {
@@ -12,6 +13,25 @@ record InnodbStatus(ServerReport server) {
   static final String NOTE =
       "note: Skew shows only the simulated sections, and only transactions that hold or await a"
           + " row lock; deadlocks and semaphores are not simulated\n";
+
+  private static final String HOLDER =
+      """
+      ---TRANSACTION %s, ACTIVE %s sec
+      2 lock struct(s), heap size 1128, %s row lock(s)
+      %s
+      """;
+
+  private static final String WAITER =
+      """
+      ---TRANSACTION %1$s, ACTIVE %2$s sec starting index read
+      mysql tables in use 1, locked 1
+      LOCK WAIT 2 lock struct(s), heap size 1128, %3$s row lock(s)
+      %4$s
+      %5$s
+      ------- TRX HAS BEEN WAITING %2$s SEC FOR THIS LOCK TO BE GRANTED:
+      RECORD LOCKS index PRIMARY of table `app`.`kv` trx id %1$s lock_mode X locks rec but not gap waiting
+      ------------------
+      """;
 
   /** The report of a server whose clock shows this time. */
   String text(long wallNanos) {
@@ -21,7 +41,7 @@ record InnodbStatus(ServerReport server) {
         + "=".repeat(37)
         + "\n"
         + title("TRANSACTIONS")
-        + transactions()
+        + transactions(wallNanos)
         + title("FILE I/O")
         + "Pending flushes (fsync) log: %s\n".formatted(status("Innodb_os_log_pending_fsyncs"))
         + title("BUFFER POOL AND MEMORY")
@@ -43,54 +63,34 @@ record InnodbStatus(ServerReport server) {
         + "\n";
   }
 
-  private String transactions() {
+  /** The newest transaction comes first. */
+  private String transactions(long wallNanos) {
     StringBuilder text = new StringBuilder("LIST OF TRANSACTIONS FOR EACH SESSION:\n");
-    Map<Long, String> statements = SystemTable.statements(server);
-    for (ServerView.LockWait wait : server.view().lockWaits()) {
-      long seconds = wait.nanos() / SimTime.SECOND;
+    List<RowLocks.Transaction> all = new RowLocks(server, wallNanos).transactions();
+    Map<Long, ProcessList.Entry> threads = ProcessList.byId(server);
+    for (int i = all.size() - 1; i >= 0; i--) {
+      RowLocks.Transaction each = all.get(i);
       text.append(
-          "---TRANSACTION %s, ACTIVE %s sec\nLOCK WAIT 1 row lock(s)\n%s\n%s\n"
+          (each.isWaiting() ? WAITER : HOLDER)
               .formatted(
-                  SystemTable.transactionId(server, wait.nanos()),
-                  seconds,
-                  thread(wait.thread()),
-                  statements.getOrDefault(wait.thread(), "")));
-      text.append(
-          "------- TRX HAS BEEN WAITING %s SEC FOR THIS LOCK TO BE GRANTED:\n".formatted(seconds));
-      text.append("RECORD LOCKS index PRIMARY of table `app`.`kv` lock_mode X waiting\n");
+                  each.id(),
+                  each.ageNanos() / SimTime.SECOND,
+                  each.rowsLocked(),
+                  thread(each.thread(), threads.get(each.thread())),
+                  Objects.toString(each.query(), "")));
     }
-    server
-        .view()
-        .lockHolder()
-        .ifPresent(
-            holder ->
-                text.append(
-                    "---TRANSACTION %s, ACTIVE %s sec\n%s row lock(s)\n%s\n"
-                        .formatted(
-                            SystemTable.transactionId(server, holder.nanos()),
-                            holder.nanos() / SimTime.SECOND,
-                            server.view().lockedRows(),
-                            thread(holder.id()))));
     return text.toString();
   }
 
-  private String thread(long id) {
+  private static String thread(long id, ProcessList.@Nullable Entry entry) {
     String text = "MySQL thread id " + id;
-    for (ServerThread each : server.threads()) {
-      if (each.id() == id) {
-        return String.join(" ", text + ",", each.host(), each.user(), each.state().text()).strip();
-      }
-    }
-    return text;
+    return entry == null
+        ? text
+        : String.join(" ", text + ",", entry.host(), entry.user(), entry.state()).strip();
   }
 
   private String status(String name) {
-    Reading reading =
-        GlobalStatus.ALL.stream()
-            .filter(each -> each.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    return String.valueOf(reading.value().apply(server));
+    return String.valueOf(GlobalStatus.READINGS.find(name, server).orElseThrow().value().apply(server));
   }
 
   private static String title(String name) {

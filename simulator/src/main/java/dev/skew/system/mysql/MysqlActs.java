@@ -4,15 +4,18 @@ import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.replica.ReplicaStatus;
+import dev.skew.world.replica.SqlError;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** The statements that change a server. Each becomes a {@code chaos} command, so it replays. */
-record MysqlActs(Hosts hosts) {
+record MysqlActs(MysqlConnection connection, ClientSession session) {
 
   static final String LOG_NOT_FOUND = "ERROR 1373 (HY000): Target log not found in binlog index";
 
@@ -29,25 +32,31 @@ record MysqlActs(Hosts hosts) {
         StatementForm.of(
             "(start|stop) (?:replica|slave)(?: (io|sql)_thread(?:\\s*,\\s*(io|sql)_thread)?)?"
                 + SourceStatements.CHANNEL,
-            MysqlActs::threads),
+            this::threads),
         StatementForm.of("kill(?: (connection|query))? (\\d+)", MysqlActs::kill),
         StatementForm.of(
-            "flush (?:binary )?logs", (typed, server) -> act("mysql flush-binlogs", server)),
-        StatementForm.of(PURGE + "to ['\"]([^'\"]*)['\"]", MysqlActs::purgeTo),
+            "flush (?:binary )?logs", (typed, server) -> whenSpace("mysql flush-binlogs", server)),
+        StatementForm.of(PURGE + "to ['\"]([^'\"]*)['\"]", this::purgeTo),
         StatementForm.of(
             PURGE + "before now\\(\\)(?:\\s*-\\s*interval (\\d{1,4}) (second|minute|hour|day))?",
-            MysqlActs::purgeBefore),
+            this::purgeBefore),
         StatementForm.of(
             PURGE + "before .*",
             (typed, server) -> unsupported("use BEFORE NOW() - INTERVAL 1 HOUR, or TO 'FILE'")),
-        StatementForm.of("set (.*)", new SetStatement(hosts)::run),
+        StatementForm.of(
+            "reset persist(?:( if exists)? `?(\\w+)`?)?", new SetStatement(connection.hosts(), session)::reset),
         StatementForm.of(
             "alter user ['\"`]?(\\w+)['\"`]?(?:@['\"`]%['\"`])? account (lock|unlock)",
             this::alterUser));
   }
 
-  private static Turn threads(Matcher typed, ServerReport server) {
+  private Turn threads(Matcher typed, ServerReport server) {
     String verb = lowerCase(typed.group(1));
+    boolean isBoth =
+        typed.group(2) == null
+            || (typed.group(3) != null && !typed.group(3).equalsIgnoreCase(typed.group(2)));
+    String thread = isBoth ? "both" : lowerCase(typed.group(2));
+    noteIfUnchanged(verb.equals("start"), thread, server.status());
     if (server.status().source() == null) {
       return verb.equals("stop")
           ? Turn.print("")
@@ -55,12 +64,18 @@ record MysqlActs(Hosts hosts) {
               1,
               "ERROR 1200 (HY000): The server is not configured as replica; fix in config file or with CHANGE REPLICATION SOURCE TO");
     }
-    boolean isBoth =
-        typed.group(2) == null
-            || (typed.group(3) != null && !typed.group(3).equalsIgnoreCase(typed.group(2)));
-    return act(
-        "replication " + verb + " --thread " + (isBoth ? "both" : lowerCase(typed.group(2))),
-        server);
+    return act("replication " + verb + " --thread " + thread, server);
+  }
+
+  private void noteIfUnchanged(boolean isStart, String thread, ReplicaStatus status) {
+    boolean isReceiving = status.ioRunning() != ReplicaStatus.IoState.NO;
+    if ((thread.equals("sql") || isReceiving == isStart)
+        && (thread.equals("io") || status.sqlRunning() == isStart)) {
+      // The spelling is MySQL's.
+      session.note(
+          isStart ? 3083 : 3084,
+          "Replication thread(s) for channel '' are already " + (isStart ? "runnning." : "stopped."));
+    }
   }
 
   private static Turn kill(Matcher typed, ServerReport server) {
@@ -69,21 +84,32 @@ record MysqlActs(Hosts hosts) {
       return Turn.fail(1, "ERROR 1094 (HY000): Unknown thread id: " + typed.group(2));
     }
     String query = "query".equalsIgnoreCase(typed.group(1)) ? " --query" : "";
-    return act("mysql kill --id " + id + query, server);
+    long thread = ProcessList.isWorker(id, server) ? ProcessList.COORDINATOR_ID : id;
+    return act("mysql kill --id " + thread + query, server);
   }
 
-  private static Turn purgeTo(Matcher typed, ServerReport server) {
+  private Turn purgeTo(Matcher typed, ServerReport server) {
     return typed.group(1).matches("binlog\\.\\d{6,9}")
-        ? act("mysql purge-binlogs --to " + typed.group(1), server)
+        ? whenSpace("mysql purge-binlogs --to " + typed.group(1), server)
         : Turn.fail(1, LOG_NOT_FOUND);
   }
 
-  private static Turn purgeBefore(Matcher typed, ServerReport server) {
+  private Turn purgeBefore(Matcher typed, ServerReport server) {
     String age =
         typed.group(1) == null
             ? ""
             : " --older-than " + typed.group(1) + lowerCase(typed.group(2)).charAt(0);
-    return act("mysql purge-binlogs" + age, server);
+    return whenSpace("mysql purge-binlogs" + age, server);
+  }
+
+  /** A statement that changes the list of log files must first write a new index. */
+  private Turn whenSpace(String command, ServerReport server) {
+    return connection.await(
+        server,
+        now ->
+            FullDisk.hasNoSpace(connection.hosts(), now)
+                ? Optional.empty()
+                : Optional.of(act(command, now)));
   }
 
   /** The statement is replicated, so it also applies to the replicas that are keeping up. */
@@ -96,8 +122,8 @@ record MysqlActs(Hosts hosts) {
       return Turn.fail(1, "ERROR 1396 (HY000): Operation ALTER USER failed for '" + user + "'@'%'");
     }
     String nodes =
-        hosts.withRole(MysqlSystem.ROLE).stream()
-            .filter(each -> each.id().equals(server.node().self()) || replicates(each, server))
+        connection.hosts().withRole(MysqlSystem.ROLE).stream()
+            .filter(each -> each.id().equals(server.node().self()) || (session.isLogged() && replicates(each, server)))
             .map(each -> each.id().name())
             .collect(Collectors.joining(","));
     String off = typed.group(2).equalsIgnoreCase("unlock") ? " --off" : "";
@@ -105,7 +131,7 @@ record MysqlActs(Hosts hosts) {
   }
 
   private boolean replicates(Machine machine, ServerReport source) {
-    return hosts.reach(source.node().self(), machine.id()) == Hosts.Reach.ANSWERS
+    return connection.hosts().reach(source.node().self(), machine.id()) == Hosts.Reach.ANSWERS
         && machine.process() instanceof MysqlServer replica
         && replica.isReplicating(source.node().self());
   }
@@ -135,6 +161,16 @@ record MysqlActs(Hosts hosts) {
                 ? new Turn.Sleep(STATEMENT_TIME, () -> Turn.print(""))
                 : Turn.fail(
                     1, (outcome.said().startsWith("ERROR ") ? "" : "ERROR: ") + outcome.said()));
+  }
+
+  static Turn failure(SqlError error) {
+    String state =
+        switch (error.code()) {
+          case 1062 -> "23000";
+          case 1317 -> "70100";
+          default -> "HY000";
+        };
+    return Turn.fail(1, "ERROR " + error.code() + " (" + state + "): " + error.text());
   }
 
   static Turn unsupported(String advice) {

@@ -1,5 +1,6 @@
 package dev.skew.system.mysql;
 
+import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Options;
@@ -49,16 +50,24 @@ record MysqlAdminClient(Hosts hosts, MysqlClient client) implements Tool {
                       () -> args.error("no server specified; use -h NODE, or run it on the node"));
           return server
               .loginFailure(args)
-              .map(
-                  error ->
-                      Turn.fail(
-                          1,
-                          args.has("-s")
-                              ? ""
-                              : "mysqladmin: connect to server at '%s' failed\nerror: '%s'"
-                                  .formatted(args.value("-h", "localhost"), withoutCode(error))))
+              .map(error -> Turn.fail(1, args.has("-s") ? "" : loginError(error, args)))
               .orElseGet(() -> runAll(call, server, args.operands()));
         });
+  }
+
+  private static String loginError(String error, Arguments args) {
+    String host = args.value("-h", "localhost");
+    String advice = "";
+    if (error.startsWith("ERROR 2003")) {
+      advice =
+          "\nCheck that mysqld is running on %1$s and that the port is %2$s.\nYou can check this by doing 'telnet %1$s %2$s'"
+              .formatted(host, args.value("-P", "3306"));
+    } else if (error.startsWith("ERROR 2002")) {
+      advice =
+          "\nCheck that mysqld is running and that the socket: '/var/run/mysqld/mysqld.sock' exists!";
+    }
+    return "mysqladmin: connect to server at '%s' failed\nerror: '%s'%s"
+        .formatted(host, withoutCode(error), advice);
   }
 
   private static String withoutCode(String error) {
@@ -140,8 +149,7 @@ record MysqlAdminClient(Hosts hosts, MysqlClient client) implements Tool {
   }
 
   private static long counter(String name, ServerReport server) {
-    return GlobalStatus.ALL.stream()
-        .filter(each -> each.name().equals(name))
+    return GlobalStatus.READINGS.find(name, server).stream()
         .mapToLong(
             each -> each.value().apply(server) instanceof Number number ? number.longValue() : 0)
         .sum();

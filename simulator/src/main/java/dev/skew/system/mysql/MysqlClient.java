@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The MySQL client, as an administrator. Statements about a server go to the one that {@code -h}
@@ -33,7 +35,8 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
               "-r --raw",
               "-f --force",
               "-A --no-auto-rehash",
-              "-n --unbuffered")
+              "-n --unbuffered",
+              "--show-warnings")
           .unsupported(
               "-H --html -X --xml -v --verbose --pager --tee --init-command -U --safe-updates");
 
@@ -83,7 +86,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
               .formatted(MAX_STATEMENTS, MAX_STATEMENT_LENGTH));
     }
     boolean isTerminal = call.environment().isTerminal() && (args.has("-e") || !call.hasInput());
-    return new Batch(this, connection, args, ResultFormat.of(args, isTerminal))
+    return new Batch(this, connection, new ClientSession(), args, ResultFormat.of(args, isTerminal))
         .run(script, ShellAnswer.NOTHING);
   }
 
@@ -95,6 +98,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
   private record Batch(
       MysqlClient client,
       Optional<MysqlConnection> connection,
+      ClientSession session,
       Arguments args,
       ResultFormat format) {
 
@@ -106,7 +110,7 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
       return execute(statement)
           .andThen(
               answer -> {
-                ShellAnswer all = printed.then(withLine(answer, statement.line()));
+                ShellAnswer all = printed.then(withLine(withWarnings(answer), statement.line()));
                 return answer.exitCode() != 0 && !args.has("-f")
                     ? Turn.done(all)
                     : run(rest.subList(1, rest.size()), all);
@@ -114,14 +118,23 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
     }
 
     private Turn execute(SqlScript.Statement statement) {
-      try {
-        return client.execute(
-            statement.text(),
-            connection,
-            statement.isVertical() ? format.vertical(!args.has("-N")) : format);
-      } catch (StatementException e) {
-        return Turn.fail(1, String.valueOf(e.getMessage()));
+      if (!statement.text().matches("(?i)show\\s+warnings")) {
+        session.clearWarnings();
       }
+      ResultFormat chosen = statement.isVertical() ? format.vertical(!args.has("-N")) : format;
+      return StatementException.attempt(
+          () -> client.execute(statement.text(), connection, session, chosen));
+    }
+
+    private ShellAnswer withWarnings(ShellAnswer answer) {
+      if (!args.has("--show-warnings") || answer.exitCode() != 0) {
+        return answer;
+      }
+      return answer.then(
+          ShellAnswer.of(
+              session.warnings().stream()
+                  .map(each -> each.level() + " (Code " + each.code() + "): " + each.message())
+                  .collect(Collectors.joining("\n"))));
     }
 
     private static ShellAnswer withLine(ShellAnswer answer, int line) {
@@ -132,21 +145,16 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
   }
 
   private Turn execute(
-      String statement, Optional<MysqlConnection> connection, ResultFormat format) {
-    ShowStatements show =
-        new ShowStatements(
-            hosts, queries, format, connection.map(MysqlConnection::origin).orElse(""));
+      String statement, Optional<MysqlConnection> connection, ClientSession session, ResultFormat format) {
+    MysqlConnection server = connection.orElse(new MysqlConnection(hosts, null, "", 0));
+    ShowStatements show = new ShowStatements(server, session, queries, format);
     if (connection.isEmpty()
         && (ReplicationAgent.queryFor(statement).isPresent()
             || statement.matches("(?i)show\\s+tables"))) {
       return show.ask(statement);
     }
-    connection.ifPresent(server -> checkVersion(statement, server.report().config()));
-    MysqlConnection server = connection.orElse(new MysqlConnection(hosts, null, "", 0));
-    List<StatementForm> forms = new ArrayList<>(new MysqlActs(hosts).forms());
-    forms.addAll(new SourceStatements(server, format).forms());
-    forms.addAll(show.forms());
-    for (StatementForm form : forms) {
+    connection.ifPresent(each -> checkVersion(statement, each.report().config()));
+    for (StatementForm form : forms(server, session, show)) {
       Matcher typed = form.pattern().matcher(statement);
       if (typed.matches()) {
         return connection.isEmpty()
@@ -155,6 +163,28 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
       }
     }
     return fallback(statement, show, connection);
+  }
+
+  private List<StatementForm> forms(
+      MysqlConnection server, ClientSession session, ShowStatements show) {
+    SourceStatements source = new SourceStatements(server, session, show.format());
+    WriteStatements writes = new WriteStatements(server, session);
+    Stream<StatementForm> changes =
+        Stream.of(
+                new MysqlActs(server, session).forms(),
+                source.forms(),
+                writes.forms(),
+                PluginStatements.FORMS)
+            .flatMap(List::stream)
+            .map(form -> form.after(session::checkAutomatic));
+    Stream<StatementForm> others =
+        Stream.of(
+                List.of(StatementForm.of("set (.*)", new SetStatement(hosts, session)::run)),
+                writes.transactionForms(),
+                source.waits(),
+                show.forms())
+            .flatMap(List::stream);
+    return Stream.concat(changes, others).toList();
   }
 
   private static Turn fallback(

@@ -6,10 +6,14 @@ import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.replica.Account;
 import dev.skew.world.replica.ServerView;
 import dev.skew.world.topology.NodeId;
+import dev.skew.rehearse.shell.Turn;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long port) {
 
   static final int PORT = 3306;
+
+  static final String LOST = "ERROR 2013 (HY000): Lost connection to MySQL server during query";
+
+  static final Duration POLL = Duration.ofMillis(250);
+
+  /** Waits end after this many polls, which is 10 minutes. */
+  static final int MAX_POLLS = 2_400;
 
   /**
    * The options of all clients. Any password is accepted, and statements run as the administrator.
@@ -74,11 +85,25 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
         && machine.get().process() instanceof MysqlServer) {
       return Optional.empty();
     }
+    if (port == PORT && isFrozen(machine.get())) {
+      return Optional.of(
+          "ERROR 2013 (HY000): Lost connection to MySQL server at 'waiting for initial communication packet', system error: 110");
+    }
     return Optional.of(
         server.equals(client) && port == PORT
             ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (111)"
             : "ERROR 2003 (HY000): Can't connect to MySQL server on '%s:%d' (%d)"
                 .formatted(host, port, reach == Hosts.Reach.SILENT ? 110 : 111));
+  }
+
+  /** The kernel of a stopped process still accepts connections, but no greeting follows. */
+  private boolean isFrozen(Machine server) {
+    NodeHandle handle = server.handle();
+    return handle != null
+        && handle.isPowered()
+        && handle.isPaused()
+        && server.role().equals(MysqlSystem.ROLE)
+        && (client == null || hosts.premises().isLinked(client, server.id()));
   }
 
   /**
@@ -90,7 +115,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
         .or(
             () ->
                 Stream.of(Account.values())
-                    .filter(account -> account.label().equals(user))
+                    .filter(account -> account != Account.ROOT && account.label().equals(user))
                     .findFirst()
                     .flatMap(this::refusal));
   }
@@ -98,7 +123,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
   private Optional<String> refusal(Account account) {
     ServerView view = report().view();
     if (view.isOutOfConnections()) {
-      return Optional.of("ERROR 1040 (HY000): Too many connections");
+      return Optional.of("ERROR 1040 (08004): Too many connections");
     }
     return view.isLocked(account)
         ? Optional.of(
@@ -113,7 +138,28 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
         && hosts.named(host).orElseThrow().process() instanceof MysqlServer server) {
       return server.report();
     }
-    throw new StatementException(
-        "ERROR 2013 (HY000): Lost connection to MySQL server during query");
+    throw new StatementException(LOST);
+  }
+
+  /**
+   * Waits until the process that received a statement has an answer.
+   *
+   * @param sent the state of the server when the statement was sent
+   */
+  Turn await(ServerReport sent, Function<ServerReport, Optional<Turn>> answer) {
+    return await(sent, answer, 0);
+  }
+
+  private Turn await(ServerReport sent, Function<ServerReport, Optional<Turn>> answer, int polls) {
+    if (!(hosts.named(host).orElseThrow().process() instanceof MysqlServer server)
+        || server.node() != sent.node()) {
+      return Turn.fail(1, LOST);
+    }
+    Optional<Turn> done = failure().isEmpty() ? answer.apply(server.report()) : Optional.empty();
+    return done.orElseGet(
+        () ->
+            polls == MAX_POLLS
+                ? Turn.fail(1, "ERROR: still waiting after 10 minutes; see SHOW PROCESSLIST")
+                : new Turn.Sleep(POLL, () -> await(sent, answer, polls + 1)));
   }
 }

@@ -58,6 +58,10 @@ final class MysqlDeployment extends Deployment {
     return causes;
   }
 
+  MysqlSoftware software(NodeId node) {
+    return (MysqlSoftware) cluster.software(node);
+  }
+
   ReplicationObservation servers() {
     return servers;
   }
@@ -174,7 +178,7 @@ final class MysqlDeployment extends Deployment {
     if (servers.isCompactionDue()) {
       servers.compact(
           members().stream()
-              .map(member -> ((MysqlSoftware) cluster.software(member)).node())
+              .map(member -> software(member).node())
               .toList(),
           cluster.scenario().machinery().retention().replicatedTransactions());
     }

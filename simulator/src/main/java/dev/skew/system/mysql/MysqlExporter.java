@@ -45,7 +45,7 @@ final class MysqlExporter implements Exporter {
   static final Metric HEARTBEAT_STORED =
       Metric.gauge(
           "mysql_heartbeat_stored_timestamp_seconds",
-          "Timestamp of the latest replicated heartbeat. Its age is the end-to-end lag.");
+          "Timestamp of the latest heartbeat of a writer. That of a former primary keeps aging.");
 
   static final Metric LAG =
       Metric.gauge(
@@ -65,7 +65,7 @@ final class MysqlExporter implements Exporter {
   private final LabelsOnce<ServerConfig> versions = new LabelsOnce<>(MysqlExporter::ofVersion);
 
   /**
-   * @param heartbeats what a server's heartbeat table holds
+   * @param heartbeats the estimate for a server that has no heartbeat table
    */
   public MysqlExporter(
       NodeHandle handle, MachineClock clock, Function<MysqlNode, Optional<Heartbeat>> heartbeats) {
@@ -106,25 +106,36 @@ final class MysqlExporter implements Exporter {
 
   private void collectServer(Page page, ServerReport report) {
     page.count(VERSION, versions.of(report.config()), 1);
-    GlobalStatus.ALL.forEach(each -> each.collect(page, report));
-    GlobalVariables.ALL.forEach(each -> each.collect(page, report));
+    GlobalStatus.READINGS.of(report).forEach(each -> each.collect(page, report));
+    GlobalVariables.READINGS.of(report).forEach(each -> each.collect(page, report));
     ServerView view = report.view();
-    page.count(BINLOG_SIZE, view.logBytes());
-    page.count(BINLOG_FILES, view.logFileCount());
-    page.count(BINLOG_NUMBER, view.logPosition().file());
-    heartbeats.apply(report.node()).ifPresent(heartbeat -> collectHeartbeat(page, heartbeat));
+    if (!FullDisk.blocksLog(report)) {
+      page.count(BINLOG_SIZE, view.logBytes());
+      page.count(BINLOG_FILES, view.logFileCount());
+      page.count(BINLOG_NUMBER, view.logPosition().file());
+    }
+    if (HeartbeatTable.exists(report)) {
+      view.heartbeats().forEach((id, nanos) -> collectHeartbeat(page, id, nanos / 1000 / 1e6));
+    } else {
+      heartbeats
+          .apply(report.node())
+          .ifPresent(row -> collectHeartbeat(page, row.serverId(), row.writtenSeconds()));
+    }
     NodeId source = report.status().source();
     if (source != null) {
       Labels labels = sources.of(source.name());
       replicaColumns(report.config()).forEach(each -> each.collect(page, report, labels));
     }
-    processList.collect(page, report.threads());
+    // Its query needs a temporary table on disk.
+    if (!FullDisk.blocksLog(report)) {
+      processList.collect(page, ProcessList.of(report));
+    }
   }
 
-  private void collectHeartbeat(Page page, Heartbeat heartbeat) {
-    Labels writer = writers.of(heartbeat.serverId());
+  private void collectHeartbeat(Page page, int serverId, double writtenSeconds) {
+    Labels writer = writers.of(serverId);
     page.value(HEARTBEAT_NOW, writer, clock.wallSeconds());
-    page.count(HEARTBEAT_STORED, writer, heartbeat.writtenSeconds());
+    page.value(HEARTBEAT_STORED, writer, writtenSeconds);
   }
 
   private static Stream<Reading> replicaColumns(ServerConfig config) {
@@ -134,6 +145,16 @@ final class MysqlExporter implements Exporter {
     return config.settings().legacyMetricNames()
         ? Stream.concat(ReplicaColumns.LEGACY.stream(), ReplicaColumns.RENAMED.stream())
         : ReplicaColumns.CURRENT.stream();
+  }
+
+  /** The series that need MySQL 8.4 or a plugin. */
+  static List<Labels> optionalSeries(String source) {
+    Stream<Labels> ofPlugins =
+        Stream.concat(GlobalStatus.READINGS.ofPlugins(), GlobalVariables.READINGS.ofPlugins())
+            .flatMap(each -> Stream.ofNullable(each.metric()))
+            .map(metric -> Labels.of(Labels.NAME, metric.name()));
+    return Stream.concat(series(ReplicaColumns.RENAMED.stream(), source).stream(), ofPlugins)
+        .toList();
   }
 
   /** The series of some columns on a replica of a source. */

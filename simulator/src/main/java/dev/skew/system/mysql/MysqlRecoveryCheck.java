@@ -112,8 +112,7 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
     if (!replica.isReadOnly()) {
       return Optional.of("accepts writes, but the primary is " + servers.primary().name());
     }
-    ServerView view = replica.view(atNanos);
-    if (!view.restartsReadOnly(view.configured())) {
+    if (!((MysqlSoftware) cluster.software(replica.self())).restartsReadOnly()) {
       return Optional.of("would accept writes after a restart: read_only is not persisted");
     }
     if (!replica.isMember() || status.source() == null) {

@@ -1,5 +1,6 @@
 package dev.skew.system.mysql;
 
+import dev.skew.world.node.ConfigFile;
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ServerSoftware;
@@ -17,6 +18,7 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
   private final MysqlNode first;
   private final ServerConfig config;
   private final LongSupplier nowNanos;
+  private final ConfigFile options;
   private @Nullable MysqlNode current;
   private long lastDurable;
   private long leakIntervalNanos;
@@ -36,6 +38,9 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
     this.nowNanos = nowNanos;
     this.disk = disk.apply(this);
     this.first = node;
+    this.options =
+        OptionFile.create(
+            ServerConfig.serverId(node.self()), node.view(nowNanos.getAsLong()).configured());
   }
 
   @Override
@@ -48,7 +53,22 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
     MysqlNode former = current;
     MysqlNode node = former == null ? first : former.afterCrash(lastDurable);
     current = node;
+    node.configure(OptionFile.variables(options.text()));
     return new MysqlServer(context, node, disk, config, leakIntervalNanos);
+  }
+
+  @Override
+  public List<ConfigFile> configFiles() {
+    return config.settings().managedConfiguration() ? List.of() : List.of(options);
+  }
+
+  ServerConfig config() {
+    return config;
+  }
+
+  /** Whether the server would be read-only if it started now. */
+  boolean restartsReadOnly() {
+    return node().view(nowNanos.getAsLong()).restartsReadOnly(OptionFile.variables(options.text()));
   }
 
   /** Records a leaking client, which connects again after a restart; 0 for none. */

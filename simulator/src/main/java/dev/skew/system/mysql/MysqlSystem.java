@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -118,10 +119,10 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
         .collect(Collectors.toMap(words -> words.get(0), words -> words.subList(1, words.size())));
   }
 
-  /** The names of MySQL 8.4, which the reference cluster does not run. */
+  /** The names of MySQL 8.4 and of the plugins, which the reference cluster does not run. */
   @Override
   public List<Labels> exportedSeries() {
-    return MysqlExporter.series(ReplicaColumns.RENAMED.stream(), ROLE + "-0");
+    return MysqlExporter.optionalSeries(ROLE + "-0");
   }
 
   @Override
@@ -182,6 +183,11 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   @Override
   public List<ToolSpec> tools() {
     return MysqlTools.all();
+  }
+
+  @Override
+  public List<FileSource> files(ToolSpec.Session session) {
+    return List.of(new ServerFiles(session.hosts()));
   }
 
   @Override

@@ -46,6 +46,10 @@ interface MysqlTuning extends TuningSupport {
                 "mysqld is frozen on one replica",
                 "chaos node pause --nodes mysql-1"),
             sustained(
+                "mysql-primary-frozen",
+                "mysqld is frozen on the primary",
+                "chaos node pause --nodes mysql-0"),
+            sustained(
                 "mysql-connection-leak",
                 "a client leaks connections until the primary has none left",
                 "chaos mysql connection-leak --rate 1/s --nodes mysql-0"),

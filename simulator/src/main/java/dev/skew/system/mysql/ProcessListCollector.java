@@ -9,7 +9,7 @@ import dev.skew.world.replica.Account;
 import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerThread.State;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -29,18 +29,26 @@ final class ProcessListCollector {
   static final Metric BY_HOST =
       Metric.gauge(PREFIX + "processes_by_host", "Threads by client host.");
 
-  private final LabelsOnce<State> states = new LabelsOnce<>(ProcessListCollector::ofState);
+  private record Activity(String command, String state) {
+
+    Labels labels() {
+      return Labels.of("command", sanitized(command), "state", sanitized(state));
+    }
+  }
+
+  private final LabelsOnce<Activity> states = new LabelsOnce<>(Activity::labels);
   private final LabelsOnce<String> users = new LabelsOnce<>(ProcessListCollector::ofUser);
   private final LabelsOnce<String> hosts = new LabelsOnce<>(ProcessListCollector::ofHost);
 
-  void collect(Page page, List<ServerThread> threads) {
-    Map<State, LongSummaryStatistics> byState = new EnumMap<>(State.class);
+  void collect(Page page, List<ProcessList.Entry> threads) {
+    Map<Activity, LongSummaryStatistics> byState = new LinkedHashMap<>();
     Map<String, Long> byUser = new TreeMap<>();
     Map<String, Long> byHost = new TreeMap<>();
-    for (ServerThread thread : threads) {
+    for (ProcessList.Entry thread : threads) {
       byState
-          .computeIfAbsent(thread.state(), state -> new LongSummaryStatistics())
-          .accept(thread.nanos() / SimTime.SECOND);
+          .computeIfAbsent(
+              new Activity(thread.command(), thread.state()), key -> new LongSummaryStatistics())
+          .accept(thread.seconds());
       byUser.merge(thread.user(), 1L, Long::sum);
       byHost.merge(thread.host(), 1L, Long::sum);
     }
@@ -56,10 +64,15 @@ final class ProcessListCollector {
   /** Every series that can appear when these nodes connect. */
   static List<Labels> possibleSeries(List<String> nodes) {
     List<Labels> series = new ArrayList<>();
-    for (State state : State.values()) {
-      series.add(ofState(state).with(Labels.NAME, THREADS.name()));
-      series.add(ofState(state).with(Labels.NAME, SECONDS.name()));
-    }
+    Stream.concat(
+            Stream.of(State.values()).map(each -> new Activity(each.command(), each.text())),
+            Stream.of(new Activity("Query", ProcessList.BUSY_COORDINATOR)))
+        .map(Activity::labels)
+        .forEach(
+            labels -> {
+              series.add(labels.with(Labels.NAME, THREADS.name()));
+              series.add(labels.with(Labels.NAME, SECONDS.name()));
+            });
     Stream.concat(
             Stream.of(Account.values()).map(Account::label), Stream.of(ServerThread.SYSTEM_USER))
         .forEach(user -> series.add(ofUser(user).with(Labels.NAME, BY_USER.name())));
@@ -68,10 +81,6 @@ final class ProcessListCollector {
             Stream.of("", Account.REPORTS.externalHost(), Account.BATCH.externalHost()))
         .forEach(host -> series.add(ofHost(host).with(Labels.NAME, BY_HOST.name())));
     return series;
-  }
-
-  private static Labels ofState(State state) {
-    return Labels.of("command", sanitized(state.command()), "state", sanitized(state.text()));
   }
 
   private static Labels ofUser(String user) {

@@ -1,6 +1,13 @@
 package dev.skew.system.mysql;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.shell.Dates;
+import dev.skew.world.replica.GtidSet;
+import dev.skew.world.replica.LogPosition;
+import dev.skew.world.replica.SqlError;
+import java.util.Map;
+import java.util.stream.Collectors;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.replica.ReplicaStatus;
@@ -16,9 +23,16 @@ import org.jspecify.annotations.Nullable;
 /** The row of {@code SHOW REPLICA STATUS}. The exporter names its metrics after the columns. */
 final class ReplicaColumns {
 
+  /** The header of a relay log file is this much longer than that of a binary log file. */
+  private static final long RELAY_HEADER_BYTES = 210;
+
+  static final long RETRY_COUNT = 86_400;
+
+  /** The position of a log that has not been read. */
+  private static final long START = 4;
+
   /** The columns of {@code SHOW REPLICA STATUS}, which the exporter reads from MySQL 8.4 on. */
-  static final List<Reading> CURRENT =
-      Stream.of(positions(), threads(), identity()).flatMap(List::stream).toList();
+  static final List<Reading> CURRENT = columns();
 
   /** The columns of {@code SHOW SLAVE STATUS}. */
   static final List<Reading> LEGACY = CURRENT.stream().map(ReplicaColumns::legacy).toList();
@@ -29,21 +43,38 @@ final class ReplicaColumns {
 
   private ReplicaColumns() {}
 
+  private static List<Reading> columns() {
+    Map<String, Reading> computed =
+        Stream.of(positions(), threads(), identity(), details())
+            .flatMap(List::stream)
+            .collect(Collectors.toMap(Reading::name, each -> each)); // never iterated
+    return BundledText.read(ReplicaColumns.class, "replica-status.txt")
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split("=", 2))
+        .map(
+            parts ->
+                parts.length == 1
+                    ? Objects.requireNonNull(computed.get(parts[0]), parts[0])
+                    : Reading.text(parts[0], r -> parts[1]))
+        .toList();
+  }
+
   private static List<Reading> positions() {
     return List.of(
         Reading.text("Replica_IO_State", r -> text(r.progress().receiver())),
         Reading.text("Source_Host", r -> source(r.status()).name()),
-        Reading.text("Source_User", r -> "repl"),
+        Reading.text("Source_User", r -> r.view().channel().user()),
         of("Source_Port", "Port of the source.", r -> 3306),
         of(
             "Connect_Retry",
             "Seconds between attempts to connect.",
-            r -> r.view().settings().connection().retryNanos() / SimTime.SECOND),
+            r -> r.view().channel().retryNanos() / SimTime.SECOND),
         Reading.text("Source_Log_File", r -> r.progress().read().fileName()),
         of(
             "Read_Source_Log_Pos",
             "Offset in the source's binary log that the I/O thread has read.",
-            r -> r.progress().read().offset()),
+            ReplicaColumns::readOffset),
         Reading.text("Relay_Source_Log_File", r -> r.progress().executed().fileName()));
   }
 
@@ -86,16 +117,59 @@ final class ReplicaColumns {
             "Source_Server_Id",
             "Server ID of the source; 0 until the first connection.",
             r -> r.progress().hasConnected() ? ServerConfig.serverId(source(r.status())) : 0),
-        Reading.text("Source_UUID", r -> source(r.status()).name()),
+        Reading.text("Source_UUID", r -> r.progress().hasConnected() ? source(r.status()).name() : ""),
         of("SQL_Delay", "Configured replication delay in seconds.", r -> r.node().delaySeconds()),
         remainingDelay(),
-        Reading.text("Replica_SQL_Running_State", r -> text(r.progress().applier())),
-        Reading.text("Retrieved_Gtid_Set", r -> r.status().retrieved().toString()),
-        Reading.text("Executed_Gtid_Set", r -> r.status().executed().toString()),
+        Reading.text("Replica_SQL_Running_State", ReplicaColumns::applierState),
+        Reading.text("Retrieved_Gtid_Set", r -> text(r.view().received())),
+        Reading.text("Executed_Gtid_Set", r -> text(r.status().executed())),
         of(
             "Auto_Position",
             "Whether GTID auto-positioning is used.",
-            r -> r.view().settings().autoPosition() ? 1 : 0));
+            r -> r.view().channel().autoPosition() ? 1 : 0));
+  }
+
+  /** Relay log files are not simulated, so their names and positions follow the source's log. */
+  private static List<Reading> details() {
+    return List.of(
+        Reading.text(
+            "Relay_Log_File",
+            r -> String.format(Locale.ROOT, "relay-bin.%06d", r.progress().executed().file() + 1)),
+        Reading.text("Relay_Log_Pos", r -> relayOffset(r.progress().executed())),
+        Reading.text("Source_SSL_Allowed", r -> r.view().channel().usesTls() ? "Yes" : "No"),
+        Reading.text("Source_Retry_Count", r -> RETRY_COUNT),
+        Reading.text(
+            "Last_IO_Error_Timestamp",
+            r -> timestamp(r.progress().ioError(), r.view().ioErrorWallNanos())),
+        Reading.text(
+            "Last_SQL_Error_Timestamp",
+            r -> timestamp(r.status().lastSqlError(), r.view().sqlErrorWallNanos())),
+        Reading.text("Get_Source_public_key", r -> r.view().channel().getsPublicKey() ? 1 : 0));
+  }
+
+  private static long readOffset(ServerReport server) {
+    long offset = server.progress().read().offset();
+    return server.config().settings().legacyProtocol() ? offset : Math.max(START, offset);
+  }
+
+  private static long relayOffset(LogPosition executed) {
+    return executed.file() == 0 ? START : executed.offset() + RELAY_HEADER_BYTES;
+  }
+
+  private static String timestamp(SqlError error, long wallNanos) {
+    return error.code() == 0 ? "" : Dates.format(wallNanos, "%y%m%d %T");
+  }
+
+  private static String applierState(ServerReport server) {
+    ServerThread.State state = server.progress().applier();
+    return state != null && ProcessList.hasBackgroundThreads(server)
+        ? ProcessList.coordinator(state)
+        : text(state);
+  }
+
+  /** MySQL prints the transactions of each server on a line of their own. */
+  static String text(GtidSet set) {
+    return set.text().replace(",", ",\n");
   }
 
   private static NodeId source(ReplicaStatus status) {
@@ -132,6 +206,8 @@ final class ReplicaColumns {
   }
 
   private static String legacyName(String name) {
-    return name.replace("Replica_", "Slave_").replace("Source", "Master");
+    return name.replace("Replica_", "Slave_")
+        .replace("Get_Source", "Get_master")
+        .replace("Source", "Master");
   }
 }

@@ -6,7 +6,7 @@ import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.SqlError;
 import java.util.Optional;
 
-/** What MySQL servers write to their error log; transactions are in the binary log. */
+/** The lines of MySQL servers in the log of a run. {@link ErrorLog} renders their own file. */
 final class ReplicaLines {
 
   private ReplicaLines() {}
@@ -83,6 +83,21 @@ final class ReplicaLines {
       return info(
           event,
           "account '" + set.user().label() + "' is " + (set.isLocked() ? "locked" : "unlocked"));
+    }
+    return ofReplication(event);
+  }
+
+  private static Optional<LogLine> ofReplication(ReplicaEvent event) {
+    if (event instanceof ReplicaEvent.ConnectFailed failed) {
+      return line(event, Level.ERROR, failed.error().text());
+    }
+    if (event instanceof ReplicaEvent.WorkerFailed failed) {
+      return line(event, Level.ERROR, failed.error().text());
+    }
+    if (event instanceof ReplicaEvent.SemiSyncSwitched switched) {
+      return switched.isOn()
+          ? info(event, "semi-sync replication switched on")
+          : line(event, Level.WARN, "no acknowledgment in time; semi-sync replication switched off");
     }
     return Optional.empty();
   }

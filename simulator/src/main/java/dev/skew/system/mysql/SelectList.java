@@ -2,6 +2,7 @@ package dev.skew.system.mysql;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Dates;
+import dev.skew.world.replica.GtidSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param wallNanos the server's clock
  */
-record SelectList(ServerReport server, long wallNanos) {
+record SelectList(ServerReport server, ClientSession session, long wallNanos) {
 
   /** What only a MySQL server can evaluate; other selects go to the shell's SQL engine. */
   static final String OWN =
@@ -24,7 +25,7 @@ record SelectList(ServerReport server, long wallNanos) {
   private static final int MAX_DEPTH = 16;
   private static final Pattern ALIASED =
       Pattern.compile("(?is)(.*?[\\w)'\"])\\s+(?:as\\s+)?(\\w+|'[^']*'|\"[^\"]*\"|`[^`]*`)");
-  private static final Pattern VARIABLE = Pattern.compile("(?i)@@(?:global\\.|session\\.)?(\\w+)");
+  private static final Pattern VARIABLE = Pattern.compile("(?i)@@(global\\.|session\\.)?(\\w+)");
   private static final Pattern OPERATOR =
       Pattern.compile("(?i)[-+*/%<>=]|\\b(?:if|ifnull|concat|round)\\s*\\(");
   private static final Pattern CALL = Pattern.compile("(?s)(\\w+)\\s*\\((.*)\\)");
@@ -60,7 +61,9 @@ record SelectList(ServerReport server, long wallNanos) {
     Matcher variable = VARIABLE.matcher(expression);
     Matcher call = CALL.matcher(expression);
     if (variable.matches()) {
-      return variable(variable.group(1));
+      String name = variable.group(2).toLowerCase(Locale.ROOT);
+      Object own = "global.".equalsIgnoreCase(variable.group(1)) ? null : session.variable(name);
+      return own == null ? variable(variable.group(2)) : own;
     }
     if (isLiteral(expression)) {
       return SqlScript.unquote(expression);
@@ -82,17 +85,19 @@ record SelectList(ServerReport server, long wallNanos) {
 
   private @Nullable Object variable(String name) {
     Reading variable =
-        GlobalVariables.ALL.stream()
-            .filter(each -> each.name().equalsIgnoreCase(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    StatementException.unsupported(
-                        "SHOW VARIABLES lists the variables, and has no " + name));
+        GlobalVariables.READINGS.find(name, server).orElseThrow(() -> SetStatement.unknown(name));
     Object value = variable.value().apply(server);
     boolean isBoolean =
         ("ON".equals(value) || "OFF".equals(value)) && !name.equalsIgnoreCase("gtid_mode");
     return isBoolean ? (Object) ("ON".equals(value) ? 1 : 0) : value;
+  }
+
+  static GtidSet gtids(String text) {
+    try {
+      return GtidSet.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw StatementException.error(1772, "Malformed GTID set specification '" + text + "'.");
+    }
   }
 
   private Object function(String name, List<String> arguments) {
@@ -101,12 +106,12 @@ record SelectList(ServerReport server, long wallNanos) {
       case "now/0", "utc_timestamp/0" -> Dates.format(wallNanos, "%F %T");
       case "unix_timestamp/0" -> Math.floorDiv(wallNanos, SimTime.SECOND);
       case "user/0", "current_user/0" -> "root@localhost";
-      case "connection_id/0" -> OwnSession.ID;
+      case "connection_id/0" -> ProcessList.ownId(server);
       case "database/0" -> "app";
       case "gtid_subset/2" ->
-          GtidRanges.parse(arguments.get(0)).isSubsetOf(GtidRanges.parse(arguments.get(1))) ? 1 : 0;
+          gtids(arguments.get(1)).containsAll(gtids(arguments.get(0))) ? 1 : 0;
       case "gtid_subtract/2" ->
-          GtidRanges.parse(arguments.get(0)).minus(GtidRanges.parse(arguments.get(1))).toString();
+          ReplicaColumns.text(gtids(arguments.get(0)).minus(gtids(arguments.get(1))));
       default ->
           throw StatementException.unsupported(
               "no function " + name + " of " + arguments.size() + " arguments; see man mysql");

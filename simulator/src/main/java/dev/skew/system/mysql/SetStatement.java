@@ -3,23 +3,35 @@ package dev.skew.system.mysql;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.replica.ServerVariable;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** {@code SET GLOBAL}, of one or more variables. Nothing is set unless all are valid. */
-record SetStatement(Hosts hosts) {
+/** {@code SET}, of one or more variables. No global one is set unless all are valid. */
+record SetStatement(Hosts hosts, ClientSession session) {
 
+  private static final String SCOPE = "(global|persist|persist_only|session|local)";
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
-          "(?is)(?:(global|persist|session)\\s+|@@(?:(global|persist|session)\\.)?)?(\\w+)\\s*:?=\\s*(.+)");
+          "(?is)(?:" + SCOPE + "\\s+|@@(?:" + SCOPE + "\\.)?)?(\\w+)\\s*:?=\\s*(.+)");
+
+  private static final String SKIP_COUNTER = "sql_(slave|replica)_skip_counter";
+  private static final String DONORS = "clone_valid_donor_list";
+  private static final String ONLY_GLOBAL =
+      "(super_)?read_only|max_connections|binlog_expire_logs_seconds|rpl_semi_sync_\\w+|"
+          + (DONORS + "|" + SKIP_COUNTER);
+  private static final String SWITCH = "(?i)on|off|true|false|[01]";
 
   Turn run(Matcher typed, ServerReport server) {
     List<String> commands = new ArrayList<>();
     String scope = "session";
+    boolean isManaged = server.config().settings().managedConfiguration();
     boolean isReadOnly = server.node().isReadOnly();
     for (String item : SqlScript.items(typed.group(1))) {
       Matcher set = ASSIGNMENT.matcher(item);
@@ -27,41 +39,134 @@ record SetStatement(Hosts hosts) {
         throw StatementException.unsupported("use SET GLOBAL NAME = VALUE");
       }
       scope = set.group(1) == null ? scope : set.group(1);
+      String own = (set.group(2) == null ? scope : set.group(2)).toLowerCase(Locale.ROOT);
       String name = set.group(3).toLowerCase(Locale.ROOT);
       String value = SqlScript.unquote(set.group(4));
-      checkScope(set.group(2) == null ? scope : set.group(2), name);
-      if (name.matches("(super_)?read_only")) {
+      if (own.matches("session|local")) {
+        setSession(name, value);
+      } else if (isManaged && name.matches("(super_)?read_only") && !own.endsWith("only")) {
         boolean isOn = isOn(name, value);
         commands.addAll(readOnly(name, isOn, isReadOnly));
         isReadOnly = isOn || (isReadOnly && name.startsWith("super"));
       } else {
-        commands.add(name.equals("clone_valid_donor_list") ? donors(value) : number(name, value));
+        commands.addAll(global(own, name, value, server));
       }
     }
     return MysqlActs.all(commands, server);
   }
 
-  private static void checkScope(String scope, String name) {
-    if (name.matches("gtid_next|sql_(slave|replica)_skip_counter")) {
+  /** {@code RESET PERSIST [[IF EXISTS] NAME]}. */
+  Turn reset(Matcher typed, ServerReport server) {
+    checkCanPersist(server);
+    String name = typed.group(2);
+    if (name == null) {
+      return MysqlActs.act("mysql reset-persist", server);
+    }
+    Optional<ServerVariable> variable =
+        ServerVariable.named(name).filter(server.view().persisted()::containsKey);
+    if (variable.isPresent()) {
+      return MysqlActs.act("mysql reset-persist --variable " + variable.get().label(), server);
+    }
+    String missing = "Variable " + name + " does not exist in persisted config file";
+    if (typed.group(1) == null) {
+      throw StatementException.error(3615, missing);
+    }
+    session.warn(3615, missing);
+    return Turn.print("");
+  }
+
+  private void checkCanPersist(ServerReport server) {
+    if (server.config().settings().managedConfiguration()) {
       throw StatementException.unsupported(
-          "transactions cannot be skipped; re-seed the replica with CLONE INSTANCE");
+          "with managedConfiguration, only read_only persists; use SET GLOBAL");
     }
-    if (scope.equalsIgnoreCase("session")) {
-      throw name.matches(
-              "(super_)?read_only|max_connections|clone_valid_donor_list|binlog_expire_logs_seconds")
-          ? new StatementException(
-              "ERROR 1229 (HY000): Variable '"
-                  + name
-                  + "' is a GLOBAL variable and should be set with SET GLOBAL")
-          : StatementException.unsupported("session variables cannot be set");
-    }
-    if (scope.equalsIgnoreCase("persist") && !name.endsWith("read_only")) {
-      throw StatementException.unsupported("only read_only persists; use SET GLOBAL");
+    if (FullDisk.hasNoSpace(hosts, server)) {
+      throw StatementException.error(3549, "Variables cannot be persisted. Please retry.");
     }
   }
 
+  private void setSession(String name, String value) {
+    switch (name) {
+      case "sql_log_bin" -> session.setLogged(isOn(name, value));
+      case "gtid_next" -> session.setNextGtid(value.equalsIgnoreCase("automatic") ? null : gtid(value));
+      case "lock_wait_timeout" ->
+          session.setLockWaitSeconds(number(ServerVariable.LOCK_WAIT_TIMEOUT, value));
+      default ->
+          throw name.matches(ONLY_GLOBAL)
+              ? StatementException.error(
+                  1229,
+                  "Variable '" + name + "' is a GLOBAL variable and should be set with SET GLOBAL")
+              : StatementException.unsupported(
+                  "a session can set only sql_log_bin, gtid_next and lock_wait_timeout");
+    }
+  }
+
+  private String gtid(String value) {
+    String gtid = value.strip().toLowerCase(Locale.ROOT);
+    if (gtid.equals("anonymous")) {
+      throw StatementException.error(
+          1782, "@@SESSION.GTID_NEXT cannot be set to ANONYMOUS when @@GLOBAL.GTID_MODE = ON.");
+    }
+    if (!gtid.matches("[\\w.-]+:[1-9]\\d{0,8}")) {
+      throw StatementException.error(1774, "Malformed GTID specification '" + value + "'.");
+    }
+    int colon = gtid.indexOf(':');
+    return SourceStatements.serverNamed(hosts, gtid.substring(0, colon)).id() + gtid.substring(colon);
+  }
+
+  private List<String> global(String scope, String name, String value, ServerReport server) {
+    if (name.matches("gtid_next|sql_log_bin")) {
+      throw StatementException.error(
+          1228, "Variable '" + name + "' is a SESSION variable and can't be used with SET GLOBAL");
+    }
+    boolean isGlobal = scope.equals("global");
+    if (isGlobal && name.matches(SKIP_COUNTER) && value.matches("\\d+")) {
+      if (!value.matches("0+")) {
+        session.warn(
+            4016,
+            "The value of sql_replica_skip_counter will only take effect for channels running with ASSIGN_GTIDS_TO_ANONYMOUS_TRANSACTIONS <> OFF.");
+      }
+      return List.of();
+    }
+    if (isGlobal && name.equals(DONORS)) {
+      return List.of(donors(value));
+    }
+    if (!isGlobal) {
+      checkCanPersist(server);
+    }
+    ServerVariable variable = ServerVariable.named(name).orElseThrow(() -> unsupported(name));
+    if (!GlobalVariables.exists(variable, server)) {
+      throw unknown(name);
+    }
+    long number = variable.isSwitch() ? (isOn(name, value) ? 1 : 0) : number(variable, value);
+    return List.of(
+        "mysql set-global --variable %s --value %s%s"
+            .formatted(variable.label(), number, isGlobal ? "" : " --scope " + scope.replace('_', '-')));
+  }
+
+  private static StatementException unsupported(String name) {
+    return StatementException.unsupported(
+        "cannot set %s; the variables are %s, and with SET GLOBAL %s"
+            .formatted(
+                name,
+                Stream.of(ServerVariable.values())
+                    .map(ServerVariable::label)
+                    .collect(Collectors.joining(", ")),
+                DONORS));
+  }
+
+  /** The error for a variable that a server does not have. Most are missing only in Skew. */
+  static StatementException unknown(String name) {
+    return GlobalVariables.READINGS.ofPlugins().anyMatch(each -> each.name().equalsIgnoreCase(name))
+        ? StatementException.error(1193, "Unknown system variable '" + name + "'")
+        : StatementException.unsupported("SHOW VARIABLES lists the variables, and has no " + name);
+  }
+
   private static boolean isOn(String name, String value) {
-    if (!value.matches("(?i)on|off|true|false|[01]")) {
+    if (value.equalsIgnoreCase("default")) {
+      throw StatementException.unsupported("give a value instead of DEFAULT");
+    }
+    if (!value.matches(SWITCH)) {
       throw new StatementException(
           "ERROR 1231 (42000): Variable '%s' can't be set to the value of '%s'"
               .formatted(name, value));
@@ -103,20 +208,24 @@ record SetStatement(Hosts hosts) {
         + names.stream().distinct().collect(Collectors.joining(","));
   }
 
-  /** MySQL moves a value that is out of range to the nearest bound. */
-  private static String number(String name, String value) {
-    ServerVariable variable =
-        ServerVariable.named(name)
-            .orElseThrow(
-                () ->
-                    StatementException.unsupported(
-                        "SET GLOBAL can change only read_only, super_read_only, clone_valid_donor_list, "
-                            + String.join(", ", ServerFaults.VARIABLES)));
-    if (!value.matches("-?\\d+")) {
-      throw StatementException.unsupported("the value must be an integer");
+  private long number(ServerVariable variable, String value) {
+    long number =
+        parse(variable, value)
+            .orElseThrow(() -> StatementException.unsupported("the value must be an integer"));
+    if (!new BigInteger(value).equals(BigInteger.valueOf(number))) {
+      session.warn(1292, "Truncated incorrect " + variable.label() + " value: '" + value + "'");
     }
-    long bounded =
-        MysqlActs.clamp(value, variable.min(), Math.min(variable.max(), MysqlActs.MAX_COUNT));
-    return "mysql set-global --variable " + variable.label() + " --value " + bounded;
+    return number;
+  }
+
+  /** MySQL moves a value that is out of range to the nearest bound. */
+  static Optional<Long> parse(ServerVariable variable, String value) {
+    if (!value.matches(variable.isSwitch() ? SWITCH : "-?\\d+")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        variable.isSwitch()
+            ? (isOn(variable.label(), value) ? 1L : 0L)
+            : MysqlActs.clamp(value, variable.min(), Math.min(variable.max(), MysqlActs.MAX_COUNT)));
   }
 }

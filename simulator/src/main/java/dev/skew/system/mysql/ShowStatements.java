@@ -11,51 +11,47 @@ import dev.skew.world.replica.ServerThread;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import dev.skew.kernel.SimTime;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The statements that read the state of one server.
- *
- * @param client the caller's host, as the server sees it
- */
-record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String client) {
+/** The statements that read the state of one server. */
+record ShowStatements(
+    MysqlConnection connection, ClientSession session, Queries queries, ResultFormat format) {
   /** At most a few wildcards, which bounds the time to match. */
   private static final String LIKE =
       "(?: (?:where variable_name )?like ['\"]((?:[\\w\\\\]*%){0,6}[\\w\\\\]*)['\"])?";
+
+  private static final String LOCK_WAIT_TIMEOUT =
+      "ERROR 1205 (HY000): Lock wait timeout exceeded; try restarting transaction";
 
   List<StatementForm> forms() {
     return List.of(
         StatementForm.of(
             "show (replica|slave) status" + SourceStatements.CHANNEL, this::replicaStatus),
-        StatementForm.of(
-            "show (?:full )?processlist",
-            (typed, server) ->
-                print(SystemTable.processList(new OwnSession(client, typed.group()), server))),
+        StatementForm.of("show (?:full )?processlist", this::processList),
+        StatementForm.of("show warnings", (typed, server) -> warnings()),
+        StatementForm.of("show plugins", (typed, server) -> plugins(server)),
         StatementForm.of("show engine innodb status", (typed, server) -> innodbStatus(server)),
-        StatementForm.of("show (?:binary|master) logs", (typed, server) -> binaryLogs(server)),
-        StatementForm.of("show (?:binary log|master) status", (typed, server) -> logStatus(server)),
+        StatementForm.of("show (?:binary|master) logs", (typed, server) -> ofLog(server, this::binaryLogs)),
+        StatementForm.of("show (?:binary log|master) status", (typed, server) -> ofLog(server, this::logStatus)),
         StatementForm.of(
             "show (?:global )?status" + LIKE,
-            (typed, server) -> list(GlobalStatus.ALL, typed.group(1), server)),
+            (typed, server) -> list(GlobalStatus.READINGS.of(server), typed.group(1), server)),
         StatementForm.of(
             "show (?:global |session )?variables" + LIKE,
-            (typed, server) -> list(GlobalVariables.ALL, typed.group(1), server)),
+            (typed, server) -> list(GlobalVariables.READINGS.of(server), typed.group(1), server)),
         StatementForm.of(
             "show (global )?(variables|status) where variable_name (?:in\\s*\\((.*)\\)|=\\s*(\\S+))",
             this::listNamed),
         StatementForm.of("show (?:global )?(variables|status) (where .*)", this::listWhere),
         StatementForm.of("show (?:replicas|slave (hosts))", this::replicas),
-        StatementForm.of(
-            "show (?:databases|schemas)",
-            (typed, server) ->
-                print(
-                    List.of("Database"),
-                    Stream.of("app", "information_schema", "mysql", "performance_schema", "sys")
-                        .map(ShowStatements::row))),
+        StatementForm.of("show (?:databases|schemas)", (typed, server) -> databases(server)),
         StatementForm.of(
             "show tables(?: (?:from|in) app)?",
             (typed, server) -> print(List.of("Tables_in_app"), Stream.of(row("kv")))),
@@ -63,18 +59,66 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
             "desc(?:ribe)? (?:app\\.)?kv",
             (typed, server) -> MysqlActs.unsupported("app.kv has the columns k and v")),
         StatementForm.of("use `?(\\w+)`?", (typed, server) -> use(typed.group(1))),
-        StatementForm.of(
-            "select .*" + SystemTable.NAMES.pattern() + ".*",
-            (typed, server) ->
-                ask(
-                    SystemTable.inline(
-                        new OwnSession(client, typed.group()), server, values(server)),
-                    typed.group())),
+        StatementForm.of("select .*" + ServerTables.NAMES.pattern() + ".*", this::select),
         StatementForm.of(
             "select (?=.*"
                 + SelectList.OWN
                 + ")(?!.*\\sfrom\\s(?!dual))(.*?)(?: from dual)?(?: limit 1)?",
             this::selectList));
+  }
+
+  /** A query of the application's table waits behind a pending {@code ALTER TABLE}. */
+  private Turn select(Matcher typed, ServerReport server) {
+    String query = typed.group();
+    if (!ServerTables.readsData(query) || server.view().metadataWaits().isEmpty()) {
+      return query(query, server);
+    }
+    long seconds = session.lockWaitSeconds();
+    long deadline = server.view().uptimeNanos() + seconds * SimTime.SECOND;
+    return connection.await(
+        server,
+        now -> {
+          if (now.view().metadataWaits().isEmpty()) {
+            return Optional.of(StatementException.attempt(() -> query(query, now)));
+          }
+          return seconds > 0 && now.view().uptimeNanos() >= deadline
+              ? Optional.of(Turn.fail(1, LOCK_WAIT_TIMEOUT))
+              : Optional.empty();
+        });
+  }
+
+  private Turn query(String query, ServerReport server) {
+    SelectList values = values(server);
+    OwnSession own = new OwnSession(connection.origin(), query);
+    return ask(new ServerTables(own, server, values.wallNanos()).inline(values), query);
+  }
+
+  private Turn processList(Matcher typed, ServerReport server) {
+    return print(
+        List.of("Id", "User", "Host", "db", "Command", "Time", "State", "Info"),
+        ProcessList.table(new OwnSession(connection.origin(), typed.group()), server)
+            .contents()
+            .stream());
+  }
+
+  private Turn warnings() {
+    return print(
+        List.of("Level", "Code", "Message"),
+        session.warnings().stream().map(each -> row(each.level(), each.code(), each.message())));
+  }
+
+  private Turn plugins(ServerReport server) {
+    return print(
+        List.of("Name", "Status", "Type", "Library", "License"),
+        new VariableTables(server).plugins().contents().stream());
+  }
+
+  private Turn databases(ServerReport server) {
+    return print(
+        List.of("Database"),
+        Stream.of("app", "heartbeat", "information_schema", "mysql", "performance_schema", "sys")
+            .filter(name -> !name.equals("heartbeat") || HeartbeatTable.exists(server))
+            .map(ShowStatements::row));
   }
 
   private Turn replicaStatus(Matcher typed, ServerReport server) {
@@ -92,10 +136,15 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
   }
 
   private Turn innodbStatus(ServerReport server) {
-    String status = new InnodbStatus(server).text(hosts.premises().dateNanos(server.node().self()));
+    String status = new InnodbStatus(server).text(connection.hosts().premises().dateNanos(server.node().self()));
     SystemTable result =
         new SystemTable(List.of("Type", "Name", "Status"), List.of(row("InnoDB", "", status)));
     return Turn.done(new ShellAnswer(format.multiline().text(result), InnodbStatus.NOTE, 0));
+  }
+
+  private Turn ofLog(ServerReport server, Function<ServerReport, Turn> answer) {
+    return connection.await(
+        server, now -> FullDisk.blocksLog(now) ? Optional.empty() : Optional.of(answer.apply(now)));
   }
 
   private Turn binaryLogs(ServerReport server) {
@@ -108,7 +157,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
     LogPosition end = server.view().logPosition();
     return print(
         List.of("File", "Position", "Binlog_Do_DB", "Binlog_Ignore_DB", "Executed_Gtid_Set"),
-        Stream.of(row(end.fileName(), end.offset(), "", "", server.node().executed().toString())));
+        Stream.of(row(end.fileName(), end.offset(), "", "", ReplicaColumns.text(server.node().executed()))));
   }
 
   private Turn list(List<Reading> readings, @Nullable String like, ServerReport server) {
@@ -134,7 +183,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
             .map(SqlScript::unquote)
             .toList();
     List<Reading> all =
-        typed.group(2).equalsIgnoreCase("status") ? GlobalStatus.ALL : GlobalVariables.ALL;
+        (typed.group(2).equalsIgnoreCase("status") ? GlobalStatus.READINGS : GlobalVariables.READINGS).of(server);
     return list(
         all.stream()
             .filter(each -> names.stream().anyMatch(each.name()::equalsIgnoreCase))
@@ -150,7 +199,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
             + ") "
             + typed.group(2)
             + " ORDER BY 1";
-    return ask(SystemTable.inline(new OwnSession(client, query), server, values(server)), query);
+    return query(query, server);
   }
 
   /** A source knows only the replicas that have a dump thread. */
@@ -162,7 +211,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
             : List.of("Server_id", "Host", "Port", "Master_id", "Slave_UUID"),
         server.threads().stream()
             .filter(each -> each.state() == ServerThread.State.DUMPING)
-            .flatMap(each -> hosts.named(each.host()).stream())
+            .flatMap(each -> connection.hosts().named(each.host()).stream())
             .map(Machine::id)
             .map(
                 replica ->
@@ -178,7 +227,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
     if (database.equals("app")) {
       return Turn.print("");
     }
-    return database.matches("mysql|sys|(information|performance)_schema")
+    return database.matches("heartbeat|mysql|sys|(information|performance)_schema")
         ? MysqlActs.unsupported("name the table with its schema, as in sys.innodb_lock_waits")
         : Turn.fail(1, "ERROR 1049 (42000): Unknown database '" + database + "'");
   }
@@ -195,7 +244,7 @@ record ShowStatements(Hosts hosts, Queries queries, ResultFormat format, String 
   }
 
   private SelectList values(ServerReport server) {
-    return new SelectList(server, hosts.premises().dateNanos(server.node().self()));
+    return new SelectList(server, session, connection.hosts().premises().dateNanos(server.node().self()));
   }
 
   /** Runs a query in the shell's SQL engine, and prints the result as the client does. */

@@ -1,5 +1,8 @@
 package dev.skew.system.mysql;
 
+import dev.skew.rehearse.shell.Turn;
+import java.util.function.Supplier;
+
 /** A statement fails. The message is what the client prints. */
 final class StatementException extends RuntimeException {
 
@@ -7,6 +10,20 @@ final class StatementException extends RuntimeException {
 
   StatementException(String message) {
     super(message);
+  }
+
+  /** Runs a statement, and turns its failure into the client's answer. */
+  static Turn attempt(Supplier<Turn> statement) {
+    try {
+      return statement.get();
+    } catch (StatementException e) {
+      return Turn.fail(1, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** An error with the general SQL state. */
+  static StatementException error(int code, String text) {
+    return new StatementException("ERROR " + code + " (HY000): " + text);
   }
 
   static StatementException unsupported(String advice) {

@@ -18,4 +18,14 @@ record StatementForm(Pattern pattern, BiFunction<Matcher, ServerReport, Turn> an
         Pattern.compile(regex.replace(" ", "\\s+"), Pattern.CASE_INSENSITIVE | Pattern.DOTALL),
         answer);
   }
+
+  /** The same statement after a check, which throws to refuse it. */
+  StatementForm after(Runnable check) {
+    return new StatementForm(
+        pattern,
+        (typed, server) -> {
+          check.run();
+          return answer.apply(typed, server);
+        });
+  }
 }

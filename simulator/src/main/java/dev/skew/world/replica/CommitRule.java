@@ -154,7 +154,7 @@ final class CommitRule {
    */
   void onDiskFull(long index) {
     if (blockedIndex == 0) {
-      context.note(new ReplicaEvent.DiskFull(context.self));
+      context.note(new ReplicaEvent.DiskFull(context.self, state.log.end()));
     }
     blockedIndex = blockedIndex == 0 ? index : Math.min(blockedIndex, index);
     if (blockedIndex == index) {

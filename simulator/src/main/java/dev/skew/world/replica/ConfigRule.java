@@ -11,8 +11,9 @@ record ConfigRule(
   /** Sets the variables as the process starts. */
   void load() {
     Configuration stored = state.configuration;
-    load(stored.file);
-    load(stored.persisted);
+    stored.sources.clear();
+    load(stored.file, VariableSource.GLOBAL);
+    load(stored.persisted, VariableSource.PERSISTED);
     if (!context.settings.server().managedConfiguration()) {
       ReadOnly readOnly = stored.readOnlyAtStart(stored.file);
       state.readOnly = readOnly.isOn();
@@ -21,11 +22,12 @@ record ConfigRule(
     semiSync.onConfigured();
   }
 
-  private void load(Map<ServerVariable, Long> values) {
+  private void load(Map<ServerVariable, Long> values, VariableSource source) {
     values.forEach(
         (variable, value) -> {
           if (state.configuration.has(variable)) {
             context.setVariable(variable, value * variable.scale());
+            state.configuration.sources.put(variable, source);
           }
         });
   }
@@ -41,6 +43,7 @@ record ConfigRule(
     if (scope == Scope.PERSIST_ONLY) {
       return;
     }
+    state.configuration.sources.put(variable, VariableSource.DYNAMIC);
     if (variable == ServerVariable.READ_ONLY || variable == ServerVariable.SUPER_READ_ONLY) {
       ReadOnly next =
           new ReadOnly(state.readOnly, state.isSuperReadOnly()).with(variable, value == 1);

@@ -22,6 +22,9 @@ final class Configuration {
   /** In the order in which they were persisted, which is the order in which they apply. */
   final Map<ServerVariable, Long> persisted = new LinkedHashMap<>();
 
+  /** Of the running process; a variable that is absent has its default. */
+  final Map<ServerVariable, VariableSource> sources = new EnumMap<>(ServerVariable.class);
+
   final Set<Plugin> plugins = EnumSet.noneOf(Plugin.class);
 
   private final boolean isSemiSync;
@@ -58,6 +61,8 @@ final class Configuration {
   void persistReadOnly(boolean isOn) {
     persist(READ_ONLY, isOn ? 1 : 0);
     persist(SUPER_READ_ONLY, isOn ? 1 : 0);
+    sources.put(READ_ONLY, VariableSource.DYNAMIC);
+    sources.put(SUPER_READ_ONLY, VariableSource.DYNAMIC);
   }
 
   /** Whether the replica set is meant to be semisynchronous, and this server can be. */

@@ -27,7 +27,11 @@ public sealed interface ReplicaEvent extends TraceEvent {
   }
 
   /** The disk of the binary log is full: whoever wants to commit waits. */
-  record DiskFull(NodeId node) implements ReplicaEvent {
+  record DiskFull(NodeId node, LogPosition position) implements ReplicaEvent {
+
+    public DiskFull(NodeId node) {
+      this(node, LogPosition.UNKNOWN);
+    }
 
     @Override
     public String kind() {

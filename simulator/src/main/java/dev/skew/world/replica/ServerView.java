@@ -84,6 +84,10 @@ public final class ServerView {
         : state.configuration.readOnlyAtStart(options).isOn();
   }
 
+  public VariableSource source(ServerVariable variable) {
+    return state.configuration.sources.getOrDefault(variable, VariableSource.COMPILED);
+  }
+
   public boolean hasPlugin(Plugin plugin) {
     return state.configuration.plugins.contains(plugin);
   }

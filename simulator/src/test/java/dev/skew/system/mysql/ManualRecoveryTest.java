@@ -61,7 +61,7 @@ class ManualRecoveryTest {
       desk.type("sleep 3");
 
       String executed = sql(desk, 1, "SELECT @@gtid_executed");
-      assertThat(executed).startsWith(ahead + ",mysql-1:1-");
+      assertThat(executed).startsWith(ahead + ",\\nmysql-1:1-");
       assertThat(sql(desk, 2, "SELECT WAIT_FOR_EXECUTED_GTID_SET('" + executed + "', 5)"))
           .isEqualTo("0");
       assertThat(sql(desk, 1, "SHOW REPLICAS")).isEqualTo("3\tmysql-2\t3306\t2\tmysql-2");
@@ -126,7 +126,7 @@ class ManualRecoveryTest {
       assertThat(desk.type("echo 'SELECT @@port p' | mysql -h mysql-0 -s").text())
           .isEqualTo("3306\n");
       assertThat(sql(desk, 0, "SELECT GTID_SUBTRACT('b:1-3,a:1-10', 'a:4-5:7')"))
-          .isEqualTo("a:1-3:6:8-10,b:1-3");
+          .isEqualTo("a:1-3:6:8-10,\\nb:1-3");
       assertThat(sql(desk, 0, "SELECT GTID_SUBSET('', 'x')"))
           .isEqualTo("ERROR 1772 (HY000) at line 1: Malformed GTID set specification 'x'.");
       assertThat(sql(desk, 0, "foo bar; SELECT @@port"))
@@ -171,7 +171,7 @@ class ManualRecoveryTest {
   private static String follow(int source) {
     return "STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST = 'mysql-"
         + source
-        + "', SOURCE_AUTO_POSITION = 1; START REPLICA";
+        + "', SOURCE_USER = 'repl', SOURCE_PASSWORD = 'secret', SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1; START REPLICA";
   }
 
   private static Desk at(int seconds, String... timeline) {

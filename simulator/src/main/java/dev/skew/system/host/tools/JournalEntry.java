@@ -115,18 +115,8 @@ record JournalEntry(Origin source, String unit, String identifier, int pid, Stri
 
   /** As in the server's own log file, where responders search for the level. */
   String serverLine() {
-    return unit.equals("mysqld")
-        ? Dates.format(writtenNanos(), "%FT%TZ [") + mysqlLabel() + "] " + message
-        : Text.format(
-            "%-5s %s %s", source.level().name(), Dates.format(writtenNanos(), "%F %T"), message);
-  }
-
-  private String mysqlLabel() {
-    return switch (source.level()) {
-      case ERROR -> "ERROR";
-      case WARN -> "Warning";
-      case INFO, DEBUG -> "Note";
-    };
+    return Text.format(
+        "%-5s %s %s", source.level().name(), Dates.format(writtenNanos(), "%F %T"), message);
   }
 
   /** In the format {@code short}. */

@@ -14,8 +14,7 @@ record KnownServer(List<Integer> ports, List<String> aliases, List<String> logFi
   static KnownServer ofUnit(String unit) {
     return switch (unit) {
       case "etcd" -> new KnownServer(List.of(2379, 2380), List.of(), List.of());
-      case "mysqld" ->
-          new KnownServer(List.of(3306), List.of(), List.of("/var/log/mysql/error.log"));
+      case "mysqld" -> new KnownServer(List.of(3306), List.of(), List.of());
       case "store" ->
           new KnownServer(
               List.of(9042, 7000), List.of("cassandra"), List.of("/var/log/cassandra/system.log"));

@@ -1,0 +1,27 @@
+package dev.skew.system.mysql;
+
+import dev.skew.rehearse.shell.Hosts;
+import dev.skew.world.host.Filesystem;
+import java.util.List;
+
+/** How a full disk affects the statements of administrators and of the exporter. */
+final class FullDisk {
+
+  private FullDisk() {}
+
+  /** A commit that waits for space holds the log's mutex, and has not begun its sync. */
+  static boolean blocksLog(ServerReport server) {
+    return isSimulated(server) && server.view().isDiskFull();
+  }
+
+  /** Whether the server cannot write a new file to its data directory. */
+  static boolean hasNoSpace(Hosts hosts, ServerReport server) {
+    List<Filesystem> all =
+        hosts.premises().operatingSystem(server.node().self()).storage().filesystems();
+    return isSimulated(server) && all.get(all.size() - 1).availableBytes() == 0;
+  }
+
+  private static boolean isSimulated(ServerReport server) {
+    return !server.config().settings().legacyProtocol();
+  }
+}

@@ -1,0 +1,31 @@
+package dev.skew.system.mysql;
+
+import dev.skew.world.replica.Plugin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Status counters or variables, some of which exist only with a semi-synchronous plugin. */
+record PluginReadings(List<Reading> always, List<Reading> ofSource, List<Reading> ofReplica) {
+
+  List<Reading> of(ServerReport server) {
+    boolean isSource = server.view().hasPlugin(Plugin.RPL_SEMI_SYNC_SOURCE);
+    boolean isReplica = server.view().hasPlugin(Plugin.RPL_SEMI_SYNC_REPLICA);
+    if (!isSource && !isReplica) {
+      return always;
+    }
+    List<Reading> all = new ArrayList<>(always);
+    all.addAll(isSource ? ofSource : List.of());
+    all.addAll(isReplica ? ofReplica : List.of());
+    return all;
+  }
+
+  Optional<Reading> find(String name, ServerReport server) {
+    return of(server).stream().filter(each -> each.name().equalsIgnoreCase(name)).findFirst();
+  }
+
+  Stream<Reading> ofPlugins() {
+    return Stream.concat(ofSource.stream(), ofReplica.stream());
+  }
+}

@@ -1,0 +1,51 @@
+package dev.skew.system.mysql;
+
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.replica.Plugin;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+
+/** {@code INSTALL PLUGIN} and {@code UNINSTALL PLUGIN}. The clone plugin is always installed. */
+final class PluginStatements {
+
+  static final List<StatementForm> FORMS =
+      List.of(
+          StatementForm.of(
+              "install plugin clone soname .*",
+              (typed, server) ->
+                  Turn.fail(1, "ERROR 1125 (HY000): Function 'clone' already exists")),
+          StatementForm.of(
+              "install plugin (\\w+) soname ['\"]([^'\"]*)['\"]", PluginStatements::install),
+          StatementForm.of(
+              "uninstall plugin (\\w+)",
+              (typed, server) -> MysqlActs.act(command(named(typed.group(1))) + " --off", server)));
+
+  private PluginStatements() {}
+
+  static String library(Plugin plugin) {
+    return plugin == Plugin.RPL_SEMI_SYNC_SOURCE ? "semisync_source.so" : "semisync_replica.so";
+  }
+
+  private static Turn install(Matcher typed, ServerReport server) {
+    Plugin plugin = named(typed.group(1));
+    if (!typed.group(2).equals(library(plugin))) {
+      throw StatementException.unsupported("the library of this plugin is " + library(plugin));
+    }
+    return MysqlActs.act(command(plugin), server);
+  }
+
+  private static String command(Plugin plugin) {
+    return "mysql install-plugin --plugin " + plugin.label();
+  }
+
+  private static Plugin named(String name) {
+    return Stream.of(Plugin.values())
+        .filter(each -> each.label().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                StatementException.unsupported(
+                    "the plugins are rpl_semi_sync_source and rpl_semi_sync_replica"));
+  }
+}

@@ -1,0 +1,134 @@
+package dev.skew.system.mysql;
+
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.replica.StatementResult;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+
+/** The statements that change a table. They run in a session of the server, and can wait there. */
+record WriteStatements(MysqlConnection connection, ClientSession session) {
+
+  private static final String KV = "(?:`?app`?\\.)?`?kv`?";
+  private static final String HEARTBEAT = "`?heartbeat`?\\.`?heartbeat`?";
+  private static final String VALUE = "('[^']*'|\"[^\"]*\"|\\d+)";
+  private static final String BY_KEY = " where `?k`?\\s*=\\s*('[^']*'|\"[^\"]*\")(?: limit 1)?";
+  private static final String ROW =
+      "(?: into)? "
+          + KV
+          + "\\s*(?:\\(\\s*`?k`?\\s*,\\s*`?v`?\\s*\\))?\\s*values?\\s*\\(\\s*"
+          + (VALUE + "\\s*,\\s*" + VALUE)
+          + "\\s*\\)";
+
+  /** Changes that need only a metadata lock, and that later statements cannot tell from none. */
+  private static final String INSTANT =
+      "(?:add (?:column )?(?!(?:k|v|index|key|unique|primary|foreign|constraint|fulltext)\\b)\\w+ (?:(?:tiny|small|big)?int|text|date|datetime|(?:var)?char\\(\\d{1,3}\\))(?: (?:default )?null)?"
+          + "|comment\\s*=?\\s*'[^']*')(?:\\s*,\\s*algorithm\\s*=\\s*instant)?";
+
+  List<StatementForm> forms() {
+    return List.of(
+        StatementForm.of("insert" + ROW, (typed, server) -> write("insert", typed, 1, 2, server)),
+        StatementForm.of(
+            "insert" + ROW + " on duplicate key update `?v`?\\s*=\\s*(?:values\\s*\\(\\s*`?v`?\\s*\\)|\\2)",
+            (typed, server) -> write("replace", typed, 1, 2, server)),
+        StatementForm.of("replace" + ROW, (typed, server) -> write("replace", typed, 1, 2, server)),
+        StatementForm.of(
+            "update " + KV + " set `?v`?\\s*=\\s*" + VALUE + BY_KEY,
+            (typed, server) -> write("update", typed, 2, 1, server)),
+        StatementForm.of(
+            "delete from " + KV + BY_KEY,
+            (typed, server) ->
+                run("write --op delete --key " + word(typed.group(1)) + logFlag(), server)),
+        StatementForm.of(
+            "delete from "
+                + HEARTBEAT
+                + " where `?server_id`?\\s*(=|<>|!=)\\s*(\\d{1,9}|@@(?:global\\.)?server_id)",
+            this::deleteHeartbeat),
+        StatementForm.of("alter table " + KV + " " + INSTANT, (typed, server) -> alter(server)),
+        StatementForm.of(
+            "alter table .*",
+            (typed, server) ->
+                MysqlActs.unsupported("ALTER TABLE app.kv can ADD COLUMN or set a COMMENT")),
+        StatementForm.of(
+            "(?:insert|replace|update|delete) .*",
+            (typed, server) ->
+                MysqlActs.unsupported(
+                    "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id")));
+  }
+
+  /** The statements that may follow {@code SET gtid_next}. */
+  List<StatementForm> transactionForms() {
+    return List.of(
+        StatementForm.of(
+            "begin(?: work)?|start transaction",
+            (typed, server) -> {
+              session.begin();
+              return Turn.print("");
+            }),
+        StatementForm.of("(commit|rollback)(?: work)?", this::end));
+  }
+
+  private Turn end(Matcher typed, ServerReport server) {
+    String gtid = session.end();
+    if (gtid == null || typed.group(1).equalsIgnoreCase("rollback")) {
+      return Turn.print("");
+    }
+    return session.isLogged()
+        ? run("commit-empty --gtid " + gtid, server)
+        : MysqlActs.unsupported("an empty transaction needs sql_log_bin = 1");
+  }
+
+  private Turn write(String operation, Matcher typed, int key, int value, ServerReport server) {
+    return run(
+        "write --op %s --key %s --value %s%s"
+            .formatted(operation, word(typed.group(key)), word(typed.group(value)), logFlag()),
+        server);
+  }
+
+  private static String word(String literal) {
+    String word = SqlScript.unquote(literal);
+    if (!word.matches("\\w[\\w.:/-]{0,63}")) {
+      throw StatementException.unsupported(
+          "a key or value has 1 to 64 letters, digits and underscores, and after the first also . : / -");
+    }
+    return word;
+  }
+
+  private Turn deleteHeartbeat(Matcher typed, ServerReport server) {
+    HeartbeatTable.checkExists(server);
+    String id = typed.group(2).toLowerCase(Locale.ROOT);
+    return run(
+        "delete-heartbeat --server-id "
+            + (id.startsWith("@@") ? ServerConfig.serverId(server.node().self()) : id)
+            + (typed.group(1).equals("=") ? "" : " --others")
+            + logFlag(),
+        server);
+  }
+
+  private Turn alter(ServerReport server) {
+    if (!session.isLogged()) {
+      throw StatementException.unsupported("ALTER TABLE needs sql_log_bin = 1");
+    }
+    long seconds = session.lockWaitSeconds();
+    return run("alter-table" + (seconds == 0 ? "" : " --lock-wait-timeout " + seconds + "s"), server);
+  }
+
+  private String logFlag() {
+    return session.isLogged() ? "" : " --no-binlog";
+  }
+
+  private Turn run(String command, ServerReport server) {
+    long ticket = server.view().adminStatements() + 1;
+    return MysqlActs.act("mysql " + command, server)
+        .andThen(
+            sent ->
+                sent.exitCode() != 0
+                    ? Turn.done(sent)
+                    : connection.await(
+                        server, now -> now.view().adminResult(ticket).map(WriteStatements::answer)));
+  }
+
+  private static Turn answer(StatementResult result) {
+    return result.error().code() == 0 ? Turn.print("") : MysqlActs.failure(result.error());
+  }
+}
