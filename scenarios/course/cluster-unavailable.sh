@@ -18,13 +18,16 @@ done
 if [ -n "$unreachable" ]; then
   escalate datacenter --node $(echo $unreachable | tr ' ' ,) --evidence "$evidence"
 elif [ "$(echo $lost | wc -w)" = 2 ]; then
+  # Empty members that reach no other member would form a cluster of their own.
+  for node in $lost; do ssh $node sudo systemctl stop etcd; done
   ssh $survivor sudo systemctl stop etcd
-  ssh $survivor sudo etcd --force-new-cluster --data-dir /var/lib/etcd
+  echo ETCD_FORCE_NEW_CLUSTER=true | ssh $survivor sudo tee -a /etc/default/etcd
   ssh $survivor sudo systemctl start etcd
+  ssh $survivor sudo sed -i /FORCE_NEW_CLUSTER/d /etc/default/etcd
   for node in $lost; do
-    etcdctl member add $node --peer-urls=http://$node:2380
+    until added=$(etcdctl member add $node --peer-urls=http://$node:2380); do sleep 5; done
+    echo "$added" | grep ^ETCD_ | ssh $node sudo tee -a /etc/default/etcd
     ssh $node sudo systemctl start etcd
-    until etcdctl endpoint health --cluster; do :; done
   done
 fi
 

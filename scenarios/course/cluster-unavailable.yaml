@@ -8,6 +8,8 @@ topology:
     - { role: etcd, count: 3, version: 3.5.17 }
     - { role: client }
 
+consensus: { dataOwnership: true }
+
 workloads:
   - name: config
     target: consensus
@@ -48,6 +50,6 @@ drill:
     - name: data-directories
       debrief: >
         Both followers lost their data directories. The survivor could not remove them without a
-        quorum, so it had to become a new cluster, with `--force-new-cluster` or from a fresh
-        snapshot of its own data. It had been the leader and had every acknowledged write. The
-        others then joined empty, one at a time.
+        quorum, so it had to become a new cluster, by one start with `ETCD_FORCE_NEW_CLUSTER=true` or
+        from a fresh snapshot of its own data. It had been the leader and had every acknowledged
+        write. The others then joined empty, one at a time, with the settings from `member add`.

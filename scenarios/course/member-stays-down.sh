@@ -9,6 +9,7 @@ if [ $? = 255 ]; then
   replacement=etcd-3
 elif echo "$log" | grep 'already been bootstrapped'; then
   claim lost-data $NODE
+  ssh $NODE sudo systemctl stop etcd
   replacement=$NODE
 else
   exit 1
@@ -16,7 +17,8 @@ fi
 
 id=$(etcdctl member list | grep $NODE | cut -d, -f1)
 etcdctl member remove $id
-etcdctl member add $replacement --peer-urls=http://$replacement:2380
+etcdctl member add $replacement --peer-urls=http://$replacement:2380 |
+  grep ^ETCD_ | ssh $replacement sudo tee -a /etc/default/etcd
 ssh $replacement sudo systemctl start etcd
 
 until etcdctl endpoint health --cluster; do sleep 30; done

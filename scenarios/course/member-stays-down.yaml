@@ -12,6 +12,8 @@ topology:
 hosts:
   escalation: { beyondRepair: [machine] }
 
+consensus: { dataOwnership: true }
+
 workloads:
   - name: config
     target: consensus
@@ -35,13 +37,14 @@ drill:
   title: A member does not come back
   briefing: >
     You are on call for a three-member etcd cluster. The host etcd-3 is a spare with etcd installed;
-    it starts when it is added to the cluster. The data center has no replacement parts this week.
+    its settings are in /etc/default/etcd. The data center has no replacement parts this week.
     Wait for the page, then restore three healthy voting members.
   runbook: member-down
   pages: [MemberWithoutLeader, UnitCrashLooping]
   debrief: >
     Remove the failed member before you add its replacement. Adding first raises the quorum to three
-    of four while only two members work, and etcd refuses that by default.
+    of four while only two members work, and etcd refuses that by default. The new member joins only
+    if it starts with the settings that `member add` prints.
   causes:
     - name: machine
       debrief: >

@@ -6,7 +6,10 @@ first=$(echo "$minority" | head -1)
 claim partition $(echo $minority | tr ' ' ,)
 
 kubectl scale deployment api-server --replicas=0
-etcdctl --endpoints=http://$first:2379 make-mirror --prefix=east- etcd-0:2379 || exit
+# make-mirror runs until it is stopped, so compare the keys before erasing any.
+keys() { etcdctl --endpoints=http://$1:2379 get --prefix east-; }
+timeout 10 etcdctl --endpoints=http://$first:2379 make-mirror --prefix=east- etcd-0:2379
+written=$(keys $first) && [ "$written" = "$(keys etcd-0)" ] || exit
 for node in $minority; do
   ssh $node 'sudo systemctl stop etcd && sudo rm -rf /var/lib/etcd/member'
 done
@@ -26,7 +29,8 @@ for node in $minority; do
   etcdctl member remove $(echo "$members" | grep $node | cut -d, -f1)
 done
 for node in $minority; do
-  etcdctl member add $node --peer-urls=http://$node:2380
+  until added=$(etcdctl member add $node --peer-urls=http://$node:2380); do sleep 5; done
+  echo "$added" | grep ^ETCD_ | ssh $node sudo tee -a /etc/default/etcd
   ssh $node sudo systemctl start etcd
 done
 

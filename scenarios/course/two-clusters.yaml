@@ -15,6 +15,8 @@ links:
   betweenRegions:
     - { from: eu-west, to: us-east, latency: 40ms }
 
+consensus: { dataOwnership: true }
+
 workloads:
   - name: west
     target: consensus

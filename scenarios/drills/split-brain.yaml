@@ -3,8 +3,8 @@ teaches: two clusters acknowledge writes; the split-brain runbook recovers witho
 description: >
   An etcd cluster splits in two, and both sides accept writes. The link between two regions fails,
   and an operator in us-east forces the two members there to form a new cluster. Both clusters
-  acknowledge writes, even after the partition heals. To recover, freeze writes, promote the
-  majority, replay the minority's WAL, rejoin its members and resume writes.
+  acknowledge writes, even after the partition heals. To recover, freeze writes, copy the
+  minority's keys to the majority, replace its members and resume writes.
 start: 2026-11-01T09:00:00Z
 duration: 12m
 
@@ -63,7 +63,7 @@ drill:
   debrief: >
     During a partition, an operator forced the minority to form a new cluster, so both sides
     acknowledged writes. The end of the partition does not merge them. Freeze writes, keep the
-    majority, replay the minority's writes, rejoin its members and resume writes.
+    majority, copy the minority's keys, replace its members and resume writes.
   hints:
     - where: "compare leader status across members: etcdctl endpoint status --cluster -w table"
       what: two members have formed a separate cluster, and both sides accept writes

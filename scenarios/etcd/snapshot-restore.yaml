@@ -12,6 +12,9 @@ topology:
     - { role: etcd, count: 3, version: 3.5.17 }
     - { role: client }
 
+# With the state "new", the empty members would form an empty cluster.
+consensus: { initialClusterState: existing, dataOwnership: true }
+
 workloads:
   - name: config
     target: consensus

@@ -37,14 +37,15 @@ steps:
   why: Adding first would raise the quorum while a member is down.
   run: etcdctl --endpoints=$HEALTHY:2379 member remove $ID
   done: { did: chaos etcd member-remove }
-- do: Stop its unit, if its host answers
+- do: Stop its unit and erase its data, if its host answers
   if: replace
-  why: A unit that exits at every start keeps paging after the member is removed.
-  run: ssh $NODE sudo systemctl stop etcd
+  why: A unit that exits at every start keeps paging, and the data of a removed member cannot be used again.
+  run: ssh $NODE 'sudo systemctl stop etcd && sudo rm -rf /var/lib/etcd/member'
   done: { typed: systemctl stop }
 - do: Add a spare, or the same host with an empty data directory
   if: replace
-  run: etcdctl --endpoints=$HEALTHY:2379 member add $NEW --peer-urls=http://$NEW:2380 && ssh $NEW sudo systemctl start etcd
+  why: The new member joins only with the settings that member add prints, such as ETCD_INITIAL_CLUSTER_STATE="existing".
+  run: added=$(etcdctl --endpoints=$HEALTHY:2379 member add $NEW --peer-urls=http://$NEW:2380) && echo "$added" | grep ^ETCD_ | ssh $NEW sudo tee -a /etc/default/etcd && ssh $NEW sudo systemctl start etcd
   done: { did: chaos etcd member-add }
 - do: Verify that every member is healthy
   run: etcdctl endpoint health --cluster

@@ -21,15 +21,15 @@ steps:
   if: data intact
   run: for n in $DOWN; do ssh $n sudo systemctl start etcd; done
   done: { did: chaos unit start }
-- do: Restart the survivor as a new cluster
+- do: Erase the others, and restart the survivor as a new cluster
   if: data gone
-  why: This cannot be undone, and discards the writes that the survivor lacks.
-  run: ssh $SURVIVOR 'sudo systemctl stop etcd; sudo etcd --force-new-cluster --data-dir /var/lib/etcd; sudo systemctl start etcd'
-  done: { did: chaos etcd force-new-cluster }
+  why: This cannot be undone, and discards the writes that the survivor lacks. Left in the file, the setting would remove the other members at every start.
+  run: for n in $DOWN; do ssh $n 'sudo systemctl stop etcd; sudo rm -rf /var/lib/etcd/member'; done; ssh $SURVIVOR 'sudo systemctl stop etcd; echo ETCD_FORCE_NEW_CLUSTER=true | sudo tee -a /etc/default/etcd; sudo systemctl start etcd; sudo sed -i /FORCE_NEW_CLUSTER/d /etc/default/etcd'
+  done: { did: chaos host write-file, typed: FORCE_NEW_CLUSTER }
 - do: Add and start the others, one at a time
   if: data gone
-  why: The cluster has no quorum from each addition until that member has started.
-  run: for n in $DOWN; do etcdctl --endpoints=$SURVIVOR:2379 member add $n --peer-urls=http://$n:2380 && ssh $n sudo systemctl start etcd; sleep 10; done
+  why: The cluster has no quorum from each addition until that member has started with the settings that member add prints.
+  run: for n in $DOWN; do added=$(etcdctl --endpoints=$SURVIVOR:2379 member add $n --peer-urls=http://$n:2380) && echo "$added" | grep ^ETCD_ | ssh $n sudo tee -a /etc/default/etcd && ssh $n sudo systemctl start etcd; sleep 10; done
   done: { did: chaos etcd member-add }
 - do: Verify that every member is healthy
   run: etcdctl endpoint health --cluster

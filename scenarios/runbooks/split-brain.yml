@@ -20,7 +20,7 @@ steps:
   choose: [clear, unclear]
 - do: Promote the majority side
   if: clear
-  why: This stops the other members so that they accept no more writes.
+  why: This stops the other members so that they accept no more writes. The chaos commands of this runbook exist only in Skew; on a real cluster, use the runbook two-clusters.
   run: chaos raft promote --nodes $MAJORITY
   done:
     did: chaos raft promote --nodes

@@ -17,8 +17,8 @@ steps:
   run: SELECT node_id, max(term), max(committed_index) FROM raft_log GROUP BY node_id;
   done: { typed: raft_log }
 - do: Copy the minority's keys to the majority
-  why: These writes were acknowledged to clients. The copy overwrites the majority's values under the prefix.
-  run: etcdctl --endpoints=$OTHER:2379 make-mirror --prefix=$PREFIX $KEEP:2379
+  why: These writes were acknowledged to clients. The copy overwrites the majority's values under the prefix. make-mirror runs until it is stopped; repeat it with more time if diff prints anything.
+  run: timeout 10 etcdctl --endpoints=$OTHER:2379 make-mirror --prefix=$PREFIX $KEEP:2379; diff <(etcdctl --endpoints=$OTHER:2379 get --prefix $PREFIX) <(etcdctl --endpoints=$KEEP:2379 get --prefix $PREFIX)
   done: { typed: make-mirror }
 - do: Stop and erase the minority
   run: for n in $MINORITY; do ssh $n 'sudo systemctl stop etcd && sudo rm -rf /var/lib/etcd/member'; done
@@ -34,7 +34,8 @@ steps:
   run: for n in $MINORITY; do etcdctl --endpoints=$KEEP:2379 member remove $(etcdctl --endpoints=$KEEP:2379 member list | grep $n | cut -d, -f1); done
   done: { did: chaos etcd member-remove }
 - do: Add and start them again, one at a time
-  run: for n in $MINORITY; do etcdctl --endpoints=$KEEP:2379 member add $n --peer-urls=http://$n:2380 && ssh $n sudo systemctl start etcd; sleep 10; done
+  why: Each joins only with the settings that member add prints.
+  run: for n in $MINORITY; do added=$(etcdctl --endpoints=$KEEP:2379 member add $n --peer-urls=http://$n:2380) && echo "$added" | grep ^ETCD_ | ssh $n sudo tee -a /etc/default/etcd && ssh $n sudo systemctl start etcd; sleep 10; done
   done:
     did: chaos etcd member-add
     promql: min(up{job="etcd"}) == 1 and min(etcd_server_has_leader) == 1
