@@ -53,6 +53,7 @@ final class Lab implements Side {
     Files.writeString(directory.resolve("rules.yml"), rig.rules());
     ProcessBuilder builder =
         new ProcessBuilder(
+                "setsid", // Linux shares the CPUs between sessions.
                 "unshare",
                 "--net",
                 "--mount",
