@@ -19,6 +19,9 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plays drills well and badly: one for each system, or all in the soak profile. {@code
  * -Dskew.drill=REGEX} selects drills by name.
  */
+@Order(3)
+@Execution(ExecutionMode.CONCURRENT)
 class CourseDrillsTest {
 
   private static final int SEEDS = Soak.ENABLED ? 10 : 1;

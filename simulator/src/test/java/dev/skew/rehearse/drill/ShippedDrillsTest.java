@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * doing nothing. docs/drills.md has the table; run with {@code -Psoak -Dupdate=true} to write it
  * anew.
  */
+@Order(3)
 class ShippedDrillsTest {
 
   private static final Path SCENARIOS = Path.of("../scenarios");

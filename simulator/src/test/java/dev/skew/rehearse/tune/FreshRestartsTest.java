@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks recommendations against rolling restarts that tuning has not seen. */
 @Tag("soak")
+@Order(3)
 class FreshRestartsTest {
 
   private static final String SCENARIO =

@@ -32,11 +32,13 @@ import dev.skew.world.fault.spi.FaultClass;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Order(3)
 class StudyTest {
 
   private static final NamedFault CRASH = NamedFault.of(FaultClass.CRASH);
@@ -64,6 +66,7 @@ class StudyTest {
   }
 
   @Test
+  @Tag("soak")
   void nothingIsTightenedWithoutABenignEventNearIt() {
     OfRule rule = tune(setup(HOLD, OUTAGE, 4), "off,missed-scrape=1").rules().get(0);
 
@@ -100,6 +103,7 @@ class StudyTest {
 
   @ParameterizedTest
   @CsvSource({"dropped, NO_INTEGRATION", "muted, MUTED"})
+  @Tag("soak")
   void anUndeliveredAlertNotifiesNobody(String file, Undelivered.Cause cause)
       throws BadFileException {
     Routing routing = Routing.read(file, text(file + ".alertmanager.yml"));
@@ -149,6 +153,7 @@ class StudyTest {
   }
 
   @Test
+  @Tag("soak")
   void aRoutineRunLastsUntilAPendingAlertFires() {
     RuleBook book =
         book(

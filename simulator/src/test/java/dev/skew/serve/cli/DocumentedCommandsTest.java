@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of the documents. What they write goes to another folder, and of a sweep or a search two runs are
  * enough. Each command must give its {@link ExpectedResult}.
  */
+@Order(3)
 class DocumentedCommandsTest {
 
   private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", ".skew");

@@ -28,7 +28,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 final class Library implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final int ATTEMPTS_MAX = 60;
+  private static final int ATTEMPTS_MAX = 20;
 
   private final ActorSystem<Void> system;
   private final Map<String, ActorRef<Notebook.Command>> notebooks = new ConcurrentHashMap<>();
@@ -72,18 +72,22 @@ final class Library implements AutoCloseable {
 
   /** Whether it was acknowledged within a second; if not, it may still be written. */
   boolean tryWrite(String notebook, Integer... numbers) {
+    return isAcknowledgedWithin(1, notebook, numbers);
+  }
+
+  private boolean isAcknowledgedWithin(int seconds, String notebook, Integer... numbers) {
     try {
-      write(notebook, numbers).orTimeout(1, TimeUnit.SECONDS).join();
+      write(notebook, numbers).orTimeout(seconds, TimeUnit.SECONDS).join();
       return true;
     } catch (CompletionException e) {
       return false;
     }
   }
 
-  /** Tries until it is acknowledged. */
+  /** Tries until it is acknowledged. Each attempt waits longer, so that slow writes do not pile up. */
   void insist(String notebook, Integer... numbers) {
     int attempts = 1;
-    while (!tryWrite(notebook, numbers)) {
+    while (!isAcknowledgedWithin(attempts, notebook, numbers)) {
       attempts++;
       assertThat(attempts).as("attempts to write").isLessThan(ATTEMPTS_MAX);
     }

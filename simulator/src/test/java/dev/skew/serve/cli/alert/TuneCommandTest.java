@@ -8,15 +8,19 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Order(3)
 class TuneCommandTest {
 
   private static final String SCENARIO =
@@ -69,7 +73,7 @@ class TuneCommandTest {
 
   @Test
   void reportsAreEqualHoweverManyRunAtATime() throws IOException {
-    for (String format : List.of("text", "html")) {
+    for (String format : Soak.ENABLED ? List.of("text", "html") : List.of("html")) {
       Answer one = tune(RULES, "--seeds", "1..4", "--jobs", "1", "--format", format);
       Answer three = tune(RULES, "--seeds", "1..4", "--jobs", "3", "--format", format);
 
@@ -79,7 +83,7 @@ class TuneCommandTest {
 
   @Test
   void aFileThatMissesWhatIsRequiredFails() throws IOException {
-    Answer answer = tune(RULES, "--seeds", "1..2", "--format", "junit", "--require", "recall>=95%");
+    Answer answer = tune(RULES, "--seeds", "1..2", "--routine=off", "--format", "junit", "--require", "recall>=95%");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out()).contains("recall&gt;=95% for clock-skew", "failures=\"2\"");
@@ -97,6 +101,7 @@ class TuneCommandTest {
   }
 
   @Test
+  @Tag("soak")
   void exportedTestsFindBuiltInRules() {
     new Terminal(new Simulation())
         .type("tune", "up-only", "--scenario=" + scenario, "--seeds=1..2", "--export=" + folder);
@@ -112,7 +117,7 @@ class TuneCommandTest {
     Path old = written("old.yml", RULES);
 
     Answer answer =
-        tune(RULES.replace("5m", "30s"), "--seeds", "1..4", "--against", old.toString());
+        tune(RULES.replace("5m", "30s"), "--seeds", "1..4", "--routine=off", "--against", old.toString());
 
     assertThat(answer.out()).contains("4 of 4, was 0");
   }

@@ -10,6 +10,7 @@ import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recommendations and gates on small, typical configurations. */
+@Order(3)
 class TuneVerdictsTest {
 
   private final TuneFixture skew;
@@ -26,6 +28,7 @@ class TuneVerdictsTest {
   }
 
   @Test
+  @Tag("soak")
   void aRecommendedForDurationOutlastsARoutineRestart() throws IOException {
     Answer tuning =
         skew.run("tune hold.rules.yml --scenario outage.yaml --seeds 1..20 --write better.yml");
@@ -75,7 +78,7 @@ class TuneVerdictsTest {
   void anAlertThatReachesNobodyFailsTheGate(String routing, String reason) throws IOException {
     Answer answer =
         skew.run(
-            "tune hold.rules.yml --scenario outage.yaml --seeds 1..2 --alertmanager "
+            "tune hold.rules.yml --scenario outage.yaml --seeds 1..2 --routine off --alertmanager "
                 + routing
                 + ".alertmanager.yml --require recall>=0.95");
 

@@ -11,6 +11,7 @@ import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reports and gates of automatic plans. Host rules need the cheapest topology. */
+@Order(3)
 class TuneWithoutScenarioTest {
 
   private final TuneFixture skew;
@@ -120,6 +122,7 @@ class TuneWithoutScenarioTest {
   }
 
   @Test
+  @Tag("soak")
   void aFaultThatRetriesHideFromUsersIsStillDetected() throws IOException {
     skew.rules(
         "r.yml",

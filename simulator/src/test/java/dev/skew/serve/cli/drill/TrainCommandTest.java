@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class TrainCommandTest {
   }
 
   @Test
+  @Tag("soak")
   void aSilencedAlertDoesNotPage() {
     try (LiveDrill drill =
         new LiveDrill(RunRequest.of(DRILL.scenario(), 1), "ada", Briefing.SURPRISE, () -> 0)) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -208,6 +209,7 @@ class MonitoringOptionsTest {
         "{jobs: {etcd: a, node: b}, labels: {service: s, node: '${node}', layer: l, member: m, destination: d}}",
         "jobs: {client: {labels: {service: s}}}"
       })
+  @Tag("soak")
   void namesAloneDoNotChangeTheDashboards(String profile) throws IOException {
     write("p.yml", profile);
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class RunSummaryTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
+  @Tag("soak")
   void truthCrisisFitsOnOneScreen() {
     Answer answer =
         new Terminal(new Simulation()).watched().type("run", "truth-crisis", "--seed", "42");

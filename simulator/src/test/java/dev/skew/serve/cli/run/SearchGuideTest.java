@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does with {@code docs/search.md} what its reader does: pastes its find into a shell. */
+@Tag("soak")
 class SearchGuideTest {
 
   private static final String PASTED = "cat > slow-disk.yaml <<'END'\n";
