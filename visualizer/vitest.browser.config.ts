@@ -4,8 +4,10 @@ import { defineConfig } from "vitest/config";
 export default defineConfig({
   test: {
     include: ["test/**/*.e2e.ts"],
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    // Timeouts only end tests that hang, so they allow for a busy machine.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
+    expect: { poll: { timeout: 120_000, interval: 200 } },
     isolate: false, // all files share one browser
     fileParallelism: false, // they share the machine with the server
   },

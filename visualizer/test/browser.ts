@@ -6,6 +6,9 @@ import { SERVER } from "./server";
 
 const PICTURES = "target/screenshots";
 
+/** Of one step, such as a click or a wait. */
+export const TIMEOUT_MILLIS = 120_000;
+
 /** Adds screenshots and every combination of view, role and theme. Set by `mvn verify -Psoak`. */
 export const SOAK = process.env["SKEW_SOAK"] === "true";
 
@@ -25,7 +28,7 @@ export type Open = (path: string, look?: Look) => Promise<Page>;
  */
 export const test = base.extend<{ browser: Browser; open: Open }>({
   browser: [
-    // eslint-disable-next-line no-empty-pattern -- Vitest reads what is needed from the pattern
+    // oxlint-disable-next-line no-empty-pattern -- Vitest reads what is needed from the pattern
     async ({}, use) => {
       const browser = await chromium.launch({
         executablePath: process.env["SKEW_BROWSER"] ?? "",
@@ -45,6 +48,7 @@ export const test = base.extend<{ browser: Browser; open: Open }>({
         colorScheme: look.theme ?? "light",
         reducedMotion: "reduce",
       });
+      context.setDefaultTimeout(TIMEOUT_MILLIS);
       contexts.push(context);
       const page = await context.newPage();
       page.on("pageerror", (error) => troubles.push(error.message));

@@ -58,7 +58,7 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   await picture(page, "course-trainees");
 });
 
-test("a surprise drill is anonymous, and its terminal has the usual keys", async ({ open }) => {
+soakTest("a surprise drill is anonymous, and its terminal has the usual keys", async ({ open }) => {
   const page = await open("/course");
   await page.getByRole("button", { name: "Surprise me" }).click();
   await page.getByRole("heading", { name: "Surprise drill" }).waitFor();

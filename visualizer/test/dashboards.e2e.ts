@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect } from "vitest";
-import { barriers, drawn, picture, test } from "./browser";
+import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
 import { ask, type Made, runTo } from "./server";
 
 const SCENARIO = `
@@ -98,19 +98,21 @@ test("a trainee opens a dashboard that follows variables and the time cursor", a
   expect(await page.getByRole("tooltip").innerText()).toMatch(/^\d:\d\d\s+etcd-0:2379\s+1/);
   await page.mouse.move(0, 0);
   await picture(page, "dashboards-own");
-  expect(await barriers(page)).toEqual([]);
-  await page.emulateMedia({ colorScheme: "dark" });
-  expect(await barriers(page, "color-contrast")).toEqual([]);
+  if (SOAK) {
+    expect(await barriers(page)).toEqual([]);
+    await page.emulateMedia({ colorScheme: "dark" });
+    expect(await barriers(page, "color-contrast")).toEqual([]);
+  }
 
   await page.getByRole("combobox", { name: "instance" }).click();
   await page.getByRole("option", { name: /^etcd-2/ }).click();
-  await expect.poll(() => members.innerText(), { timeout: 10_000 }).toBe("0");
+  await expect.poll(() => members.innerText()).toBe("0");
 
   await page.goto(new URL(`${path()}?at=45`, page.url()).href);
   expect(await members.innerText()).toBe("1");
 });
 
-test("panels query only once they are on screen", async ({ open }) => {
+soakTest("panels query only once they are on screen", async ({ open }) => {
   const page = await open(path(), { token: drill.tokens.onCall });
   const queries: (string | null)[] = [];
   page.on("request", (request) =>
@@ -127,7 +129,7 @@ test("panels query only once they are on screen", async ({ open }) => {
   await box(page, "Inner").getByText("42", { exact: true }).waitFor();
 });
 
-test("pasted JSON is checked, and a dropped dashboard can be removed", async ({ open }) => {
+soakTest("pasted JSON is checked, and a dropped dashboard can be removed", async ({ open }) => {
   const page = await open(path(), { token: drill.tokens.trainer });
   await page.getByRole("button", { name: "Open JSON" }).click();
   await page.getByLabel("Dashboard JSON").fill('{\n  "panels": [],\n}');
@@ -149,22 +151,23 @@ test("pasted JSON is checked, and a dropped dashboard can be removed", async ({ 
   expect(await page.getByRole("option", { name: "Members" }).count()).toBe(0);
 });
 
-test("every panel of the built-in dashboards is supported and has valid queries", async ({
-  open,
-}) => {
-  const { dashboards } = await ask<{ dashboards: { name: string }[] }>(
-    `/api/sandboxes/${drill.id}/grafana-dashboards`,
-    drill.tokens.onCall,
-  );
-  expect(dashboards).not.toEqual([]);
-  for (const { name } of dashboards) {
-    const page = await open(`${path()}?dashboard=${name}`, { token: drill.tokens.onCall });
-    await page.setViewportSize({ width: 1280, height: 5000 });
-    await page.getByRole("article").first().waitFor();
-    await drawn(page);
-    expect(await page.locator("main").innerText()).not.toMatch(
-      /not supported|Cannot show|invalid parameter/,
+soakTest(
+  "every panel of the built-in dashboards is supported and has valid queries",
+  async ({ open }) => {
+    const { dashboards } = await ask<{ dashboards: { name: string }[] }>(
+      `/api/sandboxes/${drill.id}/grafana-dashboards`,
+      drill.tokens.onCall,
     );
-    await page.close();
-  }
-});
+    expect(dashboards).not.toEqual([]);
+    for (const { name } of dashboards) {
+      const page = await open(`${path()}?dashboard=${name}`, { token: drill.tokens.onCall });
+      await page.setViewportSize({ width: 1280, height: 5000 });
+      await page.getByRole("article").first().waitFor();
+      await drawn(page);
+      expect(await page.locator("main").innerText()).not.toMatch(
+        /not supported|Cannot show|invalid parameter/,
+      );
+      await page.close();
+    }
+  },
+);

@@ -15,7 +15,7 @@ test("a scenario is written, understood and started", async ({ open }) => {
   expect(await page.title()).toContain("my-scenario");
 });
 
-test("mistakes are explained where they are", async ({ open }) => {
+soakTest("mistakes are explained where they are", async ({ open }) => {
   const page = await open("/editor", { theme: "dark" });
   await page.getByText("Preview").waitFor();
 
@@ -33,7 +33,7 @@ test("mistakes are explained where they are", async ({ open }) => {
   await picture(page, "editor-mistake-dark");
 });
 
-test("a fault command is completed across spaces", async ({ open }) => {
+soakTest("a fault command is completed across spaces", async ({ open }) => {
   const page = await open("/editor");
   await page.getByText("Preview").waitFor();
   const editor = page.getByRole("textbox", { name: "Scenario" });

@@ -25,19 +25,22 @@ test("the home page shows four jobs and the sandboxes, and links to all scenario
   expect(await page.getByRole("button", { name: /^Start / }).count()).toBe(scenarios.length);
 });
 
-test("the API reference lists every operation, with its tokens and responses", async ({ open }) => {
-  const { paths } = await ask<{ paths: Record<string, object> }>("/openapi.json");
-  const methods = Object.values(paths).flatMap((path) => Object.keys(path));
-  const page = await open("/docs");
+soakTest(
+  "the API reference lists every operation, with its tokens and responses",
+  async ({ open }) => {
+    const { paths } = await ask<{ paths: Record<string, object> }>("/openapi.json");
+    const methods = Object.values(paths).flatMap((path) => Object.keys(path));
+    const page = await open("/docs");
 
-  await page.getByText("List scenarios", { exact: true }).click();
+    await page.getByText("List scenarios", { exact: true }).click();
 
-  await page.getByText("Token: server").waitFor();
-  await page.getByText("The name and metadata of each scenario.").waitFor();
-  expect(await page.locator(".opblock").count()).toBe(
-    methods.filter((method) => method !== "parameters").length,
-  );
-});
+    await page.getByText("Token: server").waitFor();
+    await page.getByText("The name and metadata of each scenario.").waitFor();
+    expect(await page.locator(".opblock").count()).toBe(
+      methods.filter((method) => method !== "parameters").length,
+    );
+  },
+);
 
 test("a hosted drill starts paused, with a trainee link", async ({ open }) => {
   const page = await open("/");
@@ -50,7 +53,7 @@ test("a hosted drill starts paused, with a trainee link", async ({ open }) => {
   expect(await page.title()).toContain("split-brain");
 });
 
-test("solo practice starts a running drill in the on-call role", async ({ open }) => {
+soakTest("solo practice starts a running drill in the on-call role", async ({ open }) => {
   const page = await open("/");
 
   await page.getByRole("button", { name: "Practice solo" }).click();
@@ -59,7 +62,7 @@ test("solo practice starts a running drill in the on-call role", async ({ open }
   await page.getByText("on call", { exact: true }).waitFor();
 });
 
-test("the selected incident opens on its timeline", async ({ open }) => {
+soakTest("the selected incident opens on its timeline", async ({ open }) => {
   const page = await open("/");
 
   await page.getByRole("combobox", { name: "Incident" }).selectOption("incidents/gitlab-2017");
@@ -68,7 +71,7 @@ test("the selected incident opens on its timeline", async ({ open }) => {
   expect((await opened(page, "timeline")).scenario).toContain("gitlab-2017");
 });
 
-test("the example request and every link work", async ({ open }) => {
+soakTest("the example request and every link work", async ({ open }) => {
   const page = await open("/");
   const command = await page.locator("pre").innerText();
   const [, url, body = ""] = /^curl (\S+).*-d '(.*)'$/s.exec(command) ?? [];

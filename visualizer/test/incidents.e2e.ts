@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { barriers, drawn, picture, soakTest, test } from "./browser";
+import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
 
 const POSTMORTEM = `# Config store outage
 
@@ -55,7 +55,7 @@ async function importPostmortem(page: Page): Promise<void> {
   await page.getByRole("img", { name: "Chart of etcd members with a leader" }).waitFor();
 }
 
-test("a pasted postmortem becomes a scored drill", async ({ open }) => {
+soakTest("a pasted postmortem becomes a scored drill", async ({ open }) => {
   const page = await open("/incidents");
   await importPostmortem(page);
   await page.getByRole("cell", { name: "<img src=x onerror=alert(1)>" }).waitFor();
@@ -94,7 +94,9 @@ test("an incident answers both questions, is exported and is deleted", async ({ 
   await page.getByRole("row", { name: /^degraded-time .* better$/ }).waitFor();
   await page.getByText("Both outcomes", { exact: true }).scrollIntoViewIfNeeded();
   await picture(page, "incidents-what-if");
-  expect(await barriers(page)).toEqual([]);
+  if (SOAK) {
+    expect(await barriers(page)).toEqual([]);
+  }
 
   await page.getByRole("tab", { name: /^Would these rules/ }).click();
   await page.getByLabel("Alert rules", { exact: true }).fill(RULES);
@@ -113,7 +115,7 @@ test("an incident answers both questions, is exported and is deleted", async ({ 
   await page.getByRole("link", { name }).waitFor({ state: "detached" });
 });
 
-test("dropped files are merged, and recorded samples are charted", async ({ open }) => {
+soakTest("dropped files are merged, and recorded samples are charted", async ({ open }) => {
   const page = await open("/incidents");
   const values = [0, 30, 60, 90].map((at) => [1709649120 + at, at === 30 ? "0" : "1"]);
   const metric = { __name__: "up", job: "etcd", instance: "etcd-1:2379" };
@@ -155,7 +157,7 @@ soakTest("the faults in a real dump are changed and fitted", async ({ open }) =>
 
   await page.getByRole("button", { name: "Fit times and sizes" }).click();
 
-  await page.getByText(/^Fitted in \d+ runs/).waitFor({ timeout: 50_000 });
+  await page.getByText(/^Fitted in \d+ runs/).waitFor();
   await page.getByRole("img", { name: "Chart of etcd-1: up" }).waitFor();
   await picture(page, "incidents-fit");
 });

@@ -1,12 +1,12 @@
-import type { Page } from "playwright-core";
+import type { Page, Request } from "playwright-core";
 import { expect } from "vitest";
 import type { Schema } from "../src/api/client";
-import { barriers, picture, soakTest, test } from "./browser";
+import { barriers, picture, soakTest, test, TIMEOUT_MILLIS } from "./browser";
 import { ask, type Made, sandboxAt, SERVER } from "./server";
 
 const MOST_SCRIPT = 600_000;
 
-test("one click starts the first scenario", async ({ open }) => {
+soakTest("one click starts the first scenario", async ({ open }) => {
   const page = await open("/scenarios");
 
   await page.getByRole("button", { name: "Start truth-crisis" }).click();
@@ -17,7 +17,7 @@ test("one click starts the first scenario", async ({ open }) => {
   expect(running.sandboxes.map((each) => each.id)).toContain(id);
 });
 
-test("a search finds what a scenario is about", async ({ open }) => {
+soakTest("a search finds what a scenario is about", async ({ open }) => {
   const page = await open("/scenarios");
   await page.getByRole("button", { name: "Start truth-crisis" }).waitFor();
 
@@ -30,15 +30,18 @@ test("a search finds what a scenario is about", async ({ open }) => {
 
 test("little has to be loaded first", async ({ browser }) => {
   const page = await browser.newPage();
-  let bytes = 0;
+  page.setDefaultTimeout(TIMEOUT_MILLIS);
+  const scripts: Request[] = [];
   page.on("requestfinished", (request) => {
     if (request.resourceType() === "script") {
-      void request.sizes().then((sizes) => (bytes += sizes.responseBodySize));
+      scripts.push(request);
     }
   });
   await page.goto(SERVER);
   await page.getByRole("button", { name: "Host a drill" }).waitFor();
 
+  const sizes = await Promise.all(scripts.map((script) => script.sizes()));
+  const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
   expect(bytes).toBeGreaterThan(50_000);
   expect(bytes).toBeLessThan(MOST_SCRIPT);
   await page.close();
@@ -87,7 +90,7 @@ test("a recording that was downloaded is opened again", async ({ open }) => {
   await page.waitForURL("**/timeline");
 
   const id = idOf(page);
-  await expect.poll(() => sandbox(id), { timeout: 10_000 }).toMatchObject({ state: "paused" });
+  await expect.poll(() => sandbox(id)).toMatchObject({ state: "paused" });
   const again = await sandbox(id);
   const before = await sandbox(made.id);
   expect(id).not.toBe(made.id);
@@ -102,7 +105,7 @@ soakTest("a file that is no recording is refused in words", async ({ open }) => 
   await page.getByRole("alert").getByText("not a Skew recording").waitFor();
 });
 
-test("a sandbox is deleted after a question", async ({ open }) => {
+soakTest("a sandbox is deleted after a question", async ({ open }) => {
   const { id } = await sandboxAt("message-loss", 0);
   const page = await open("/scenarios");
   const more = page.getByRole("button", { name: `Actions for message-loss ${id}` });
@@ -136,9 +139,7 @@ test("a sweep finds the seed that breaks a promise, and a click has it again", a
   await page.waitForURL("**/timeline");
 
   const id = idOf(page);
-  await expect
-    .poll(() => sandbox(id), { timeout: 10_000 })
-    .toMatchObject({ state: "over", seed: 3 });
+  await expect.poll(() => sandbox(id)).toMatchObject({ state: "over", seed: 3 });
 });
 
 soakTest("a sweep is begun, and stopped", async ({ open }) => {
@@ -165,6 +166,8 @@ test("own alert rules watch what is started", async ({ open }) => {
     .getByLabel("Alert rule file")
     .setInputFiles({ name: "mine.yaml", mimeType: "application/yaml", buffer: Buffer.from(rules) });
   await page.getByRole("button", { name: "mine.yaml" }).waitFor();
+  await page.getByLabel("Search scenarios").fill("message-loss");
+  await page.getByRole("button", { name: "Start truth-crisis" }).waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Start message-loss" }).click();
   await page.getByRole("link", { name: "Alerts" }).click();
 

@@ -4,8 +4,6 @@ import type { Answer, Schema } from "../src/api/client";
 import { barriers, type Open, picture, SOAK, soakTest, test } from "./browser";
 import { ask } from "./server";
 
-const PATIENCE_MILLIS = 110_000;
-
 /** Sees members that are down, and none that is cut off. */
 const UP_ONLY = `groups:
 - name: users
@@ -14,51 +12,43 @@ const UP_ONLY = `groups:
   - { alert: UsersServedBadly, expr: 'count(up{job="etcd"} == 0) > 0', labels: { severity: page } }
 `;
 
-test(
-  "rules are judged, and what they missed can be looked at",
-  { timeout: 120_000 },
-  async ({ open }) => {
-    const page = await open("/rules");
-    await page.getByLabel("Built-in rules").selectOption("as-printed.yml");
-    await choose(page, "time-jump");
-    await page.getByLabel("Last seed").fill("2");
-    await routineEvents(page, "off");
+test("rules are judged, and what they missed can be looked at", async ({ open }) => {
+  const page = await open("/rules");
+  await page.getByLabel("Built-in rules").selectOption("as-printed.yml");
+  await choose(page, "time-jump");
+  await page.getByLabel("Last seed").fill("2");
+  await routineEvents(page, "off");
 
-    await page.getByRole("button", { name: "Evaluate", exact: true }).click();
-    await page.getByText("Recall and time to detect").waitFor({ timeout: PATIENCE_MILLIS });
+  await page.getByRole("button", { name: "Evaluate", exact: true }).click();
+  await page.getByText("Recall and time to detect").waitFor();
 
-    const id = idIn(page, "tuning");
-    const told = await ask<Answer<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
-    const clocks = told.result?.all.faults["clock-skew"];
-    const line = page
-      .getByRole("region", { name: "Faults", exact: true })
-      .getByRole("row")
-      .filter({ hasText: "clock-skew" })
-      .first();
-    expect(clocks?.of).toBe(2);
-    expect(await line.innerText()).toContain(`${clocks?.found ?? ""} of 2`);
-    const result = page.getByRole("region", { name: "Results" });
-    for (const rule of told.result?.rules ?? []) {
-      await result
-        .getByText(rule.name, { exact: true })
-        .filter({ visible: true })
-        .first()
-        .waitFor();
-    }
-    await everybodyCanUse(page, open, "judged");
+  const id = idIn(page, "tuning");
+  const told = await ask<Answer<"/api/tunings/{tuning}">>(`/api/tunings/${id}`);
+  const clocks = told.result?.all.faults["clock-skew"];
+  const line = page
+    .getByRole("region", { name: "Faults", exact: true })
+    .getByRole("row")
+    .filter({ hasText: "clock-skew" })
+    .first();
+  expect(clocks?.of).toBe(2);
+  expect(await line.innerText()).toContain(`${clocks?.found ?? ""} of 2`);
+  const result = page.getByRole("region", { name: "Results" });
+  for (const rule of told.result?.rules ?? []) {
+    await result.getByText(rule.name, { exact: true }).filter({ visible: true }).first().waitFor();
+  }
+  await everybodyCanUse(page, open, "judged");
 
-    await page.reload();
-    await page.getByRole("button", { name: "Reproduce seed 1, clock-skew" }).click();
-    await page.getByRole("navigation", { name: "Views" }).waitFor();
+  await page.reload();
+  await page.getByRole("button", { name: "Reproduce seed 1, clock-skew" }).click();
+  await page.getByRole("navigation", { name: "Views" }).waitFor();
 
-    const sandbox = /sandboxes\/(\w+)\/alerts/.exec(page.url())?.[1] ?? "";
-    const run = await ask<Schema<"Sandbox">>(`/api/sandboxes/${sandbox}`);
-    expect(run).toMatchObject({ scenario: "time-jump", seed: 1 });
-    await page.getByText("14 rules").waitFor();
-  },
-);
+  const sandbox = /sandboxes\/(\w+)\/alerts/.exec(page.url())?.[1] ?? "";
+  const run = await ask<Schema<"Sandbox">>(`/api/sandboxes/${sandbox}`);
+  expect(run).toMatchObject({ scenario: "time-jump", seed: 1 });
+  await page.getByText("14 rules").waitFor();
+});
 
-test("blind spots of somebody's own rules are found", { timeout: 120_000 }, async ({ open }) => {
+test("blind spots of somebody's own rules are found", async ({ open }) => {
   const page = await open("/rules");
   const file = page.getByLabel("Alert rule files");
   await file.setInputFiles({
@@ -71,7 +61,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
   await page.getByLabel("Runs").fill("1");
 
   await page.getByRole("button", { name: "Find blind spots" }).click();
-  await page.getByText("1 blind spot").waitFor({ timeout: PATIENCE_MILLIS });
+  await page.getByText("1 blind spot").waitFor();
   await page.getByRole("button", { name: "Stop" }).waitFor({ state: "detached" });
 
   const told = await ask<Answer<"/api/searches/{search}">>(`/api/searches/${idIn(page, "search")}`);
@@ -84,7 +74,7 @@ test("blind spots of somebody's own rules are found", { timeout: 120_000 }, asyn
   await page.getByText(find?.scenario.split("\n")[0] ?? "?").waitFor();
 });
 
-test("mistakes in rules are shown where they are", async ({ open }) => {
+soakTest("mistakes in rules are shown where they are", async ({ open }) => {
   const page = await open("/rules");
   await page.getByLabel("Alert rule files").setInputFiles({
     name: "my.yml",
@@ -99,59 +89,53 @@ test("mistakes in rules are shown where they are", async ({ open }) => {
   await page.locator(".cm-lintRange-error").waitFor();
 });
 
-test(
-  "own files are evaluated under the proposed profile",
-  { timeout: 120_000 },
-  async ({ open }) => {
-    const page = await open("/rules");
-    await page
-      .getByLabel("Alert rule files")
-      .setInputFiles([
-        upload(
-          "up.yml",
-          `groups: [{ name: up, interval: 15s, rules: [{ record: "member:up", expr: 'up{job="kube-etcd"}' }] }]`,
-        ),
-        upload("alerts.yml", UP_ONLY.replace('up{job="etcd"}', "member:up")),
-      ]);
-    await page.getByText("0 of 1 alert can be tested").waitFor();
-    await page
-      .getByLabel("Alertmanager configuration")
-      .setInputFiles(
-        upload(
-          "am.yml",
-          "{ route: { receiver: none }, receivers: [{ name: none }], global: { smtp_auth_password: hunter2 } }",
-        ),
-      );
-    await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
-    await page.getByLabel("Last seed").fill("2");
-    await routineEvents(page, "off,missed-scrape=3");
-
-    await page.getByRole("button", { name: "Evaluate", exact: true }).click();
-    await page.getByRole("button", { name: "Evaluate with this profile" }).click();
-
-    const matrix = page.getByRole("region", { name: "Fault-by-alert matrix" });
-    await matrix.waitFor({ timeout: PATIENCE_MILLIS });
-    expect(await matrix.getByRole("row", { name: /etcd-member-down/ }).innerText()).toContain(
-      "not delivered",
+soakTest("own files are evaluated under the proposed profile", async ({ open }) => {
+  const page = await open("/rules");
+  await page
+    .getByLabel("Alert rule files")
+    .setInputFiles([
+      upload(
+        "up.yml",
+        `groups: [{ name: up, interval: 15s, rules: [{ record: "member:up", expr: 'up{job="kube-etcd"}' }] }]`,
+      ),
+      upload("alerts.yml", UP_ONLY.replace('up{job="etcd"}', "member:up")),
+    ]);
+  await page.getByText("0 of 1 alert can be tested").waitFor();
+  await page
+    .getByLabel("Alertmanager configuration")
+    .setInputFiles(
+      upload(
+        "am.yml",
+        "{ route: { receiver: none }, receivers: [{ name: none }], global: { smtp_auth_password: hunter2 } }",
+      ),
     );
-    await page.getByRole("heading", { name: "Undelivered alerts" }).waitFor();
-    await page.getByRole("row", { name: /missed-scrape.*UsersServedBadly: 3/ }).waitFor();
-    expect(await page.getByLabel("Monitoring profile").inputValue()).toBe("kube-prometheus");
-    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("hunter2");
-    await everybodyCanUse(page, open, "matrix");
+  await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
+  await page.getByLabel("Last seed").fill("2");
+  await routineEvents(page, "off,missed-scrape=3");
 
-    await page.getByRole("button", { name: /Reproduce seed \d, missed-scrape/ }).click();
-    await page.waitForURL(/sandboxes/);
-    const alerts = `/api${new URL(page.url()).pathname}`;
-    await expect
-      .poll(async () => (await ask<Answer<"/api/sandboxes/{id}/alerts">>(alerts)).alerts.length, {
-        timeout: PATIENCE_MILLIS,
-      })
-      .toBe(1);
-  },
-);
+  await page.getByRole("button", { name: "Evaluate", exact: true }).click();
+  await page.getByRole("button", { name: "Evaluate with this profile" }).click();
 
-test("a result stored by an earlier version is shown and reproduced", async ({ open }) => {
+  const matrix = page.getByRole("region", { name: "Fault-by-alert matrix" });
+  await matrix.waitFor();
+  expect(await matrix.getByRole("row", { name: /etcd-member-down/ }).innerText()).toContain(
+    "not delivered",
+  );
+  await page.getByRole("heading", { name: "Undelivered alerts" }).waitFor();
+  await page.getByRole("row", { name: /missed-scrape.*UsersServedBadly: 3/ }).waitFor();
+  expect(await page.getByLabel("Monitoring profile").inputValue()).toBe("kube-prometheus");
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("hunter2");
+  await everybodyCanUse(page, open, "matrix");
+
+  await page.getByRole("button", { name: /Reproduce seed \d, missed-scrape/ }).click();
+  await page.waitForURL(/sandboxes/);
+  const alerts = `/api${new URL(page.url()).pathname}`;
+  await expect
+    .poll(async () => (await ask<Answer<"/api/sandboxes/{id}/alerts">>(alerts)).alerts.length)
+    .toBe(1);
+});
+
+soakTest("a result stored by an earlier version is shown and reproduced", async ({ open }) => {
   const page = await open("/rules");
   await page.route("**/api/tunings/stored", (route) =>
     route.fulfill({ path: "test/stored-tuning.json" }),

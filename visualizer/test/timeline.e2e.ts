@@ -1,3 +1,4 @@
+import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { drawn, picture, soakTest, test } from "./browser";
 import { sandboxAt } from "./server";
@@ -17,13 +18,21 @@ soakTest("lanes leave room for the log", async ({ open }) => {
   }
 });
 
-test("says how far it is with comparing two futures", async ({ open }) => {
+test("a branch is compared with the baseline", async ({ open }) => {
+  const scenario = "name: small\nduration: 60s\ntopology: { nodes: [{ role: etcd, count: 3 }] }\n";
+  const { id, tokens } = await sandboxAt(scenario, 20);
+  const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
+
+  await compareWithHeal(page);
+
+  await page.getByText("Branch: with network heal").waitFor();
+});
+
+soakTest("says how far it is with comparing two futures", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 20);
   const page = await open(`/sandboxes/${id}/timeline`, { token: tokens.trainer });
-  await page.getByText("What-if analysis").click();
-  await page.getByLabel(/^Add a command at/).fill("chaos network heal");
 
-  await page.getByRole("button", { name: "Compare with baseline" }).click();
+  await compareWithHeal(page);
 
   const status = page.getByRole("status").filter({ hasText: "Running the baseline" });
   await status.getByText(/: [1-9]\d* %/).waitFor();
@@ -32,3 +41,9 @@ test("says how far it is with comparing two futures", async ({ open }) => {
   await picture(page, "timeline-compared");
   expect(await status.count()).toBe(0);
 });
+
+async function compareWithHeal(page: Page): Promise<void> {
+  await page.getByText("What-if analysis").click();
+  await page.getByLabel(/^Add a command at/).fill("chaos network heal");
+  await page.getByRole("button", { name: "Compare with baseline" }).click();
+}

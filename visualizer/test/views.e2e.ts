@@ -1,8 +1,9 @@
+import type { Page } from "playwright-core";
 import { beforeAll, describe, expect } from "vitest";
 import type { Schema } from "../src/api/client";
 import { VIEWS } from "../src/app/views";
 import { quantity } from "../src/base/quantity";
-import { barriers, drawn, picture, soakTest, test } from "./browser";
+import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
 import { ask, type Made, sandboxAt } from "./server";
 
 /** In the middle of all four faults. */
@@ -14,7 +15,7 @@ let commands: string[];
 beforeAll(async () => {
   crisis = await sandboxAt("truth-crisis", CRISIS_SECONDS, true);
   const { faults } = await ask<{ faults: { command: string }[] }>(
-    `/api/sandboxes/${crisis.id}/drill/score`,
+    `/api/sandboxes/${crisis.id}/faults`,
     crisis.tokens.trainer,
   );
   commands = faults.map((fault) => fault.command);
@@ -36,15 +37,38 @@ describe.each(VIEWS)("$title", ({ name }) => {
       expect(await barriers(page, "color-contrast")).toEqual([]);
     },
   );
+});
+
+/** A page load takes most of a test's time, so only the soak profile loads each view separately. */
+const TOURS = SOAK
+  ? VIEWS.map((first) => ({ title: first.title, first, others: [] }))
+  : [{ title: "All views", first: VIEWS[0], others: VIEWS.slice(1) }];
+
+describe.each(TOURS)("$title", ({ first, others }) => {
+  const path = () => `/sandboxes/${crisis.id}/${first.name}`;
+
+  async function inEachView(page: Page, check: (name: string) => Promise<void>): Promise<void> {
+    await drawn(page);
+    await check(first.name);
+    for (const { name, title } of others) {
+      const link = page
+        .getByRole("navigation", { name: "Views" })
+        .getByText(title, { exact: true });
+      await link.click();
+      await link.and(page.locator("[aria-current=page]")).waitFor();
+      await drawn(page);
+      await check(name);
+    }
+  }
 
   test("it fits a phone", async ({ open }) => {
     const page = await open(path(), { width: 390, token: crisis.tokens.trainer });
-    await drawn(page);
-    await picture(page, `${name}-phone`);
 
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
-      390,
-    );
+    await inEachView(page, async (name) => {
+      await picture(page, `${name}-phone`);
+      const width = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(width, name).toBeLessThanOrEqual(390);
+    });
   });
 
   test("people on call find no truth behind it", async ({ open }) => {
@@ -59,33 +83,40 @@ describe.each(VIEWS)("$title", ({ name }) => {
     });
 
     await page.goto(new URL(`${path()}#token=${crisis.tokens.onCall}`, page.url()).href);
-    await drawn(page);
 
-    const stored = await page.evaluate(() =>
-      [localStorage, sessionStorage].flatMap((each) => Object.entries(each)).join("\n"),
-    );
-    const everything = [await page.content(), stored, ...(await Promise.all(heard))].join("\n");
-    expect(everything).toContain(crisis.id);
-    expect(everything).not.toContain(crisis.tokens.trainer);
-    expect(commands.filter((command) => everything.includes(command))).toEqual([]);
+    await inEachView(page, async (name) => {
+      const stored = await page.evaluate(() =>
+        [localStorage, sessionStorage].flatMap((each) => Object.entries(each)).join("\n"),
+      );
+      const everything = [await page.content(), stored, ...(await Promise.all(heard))].join("\n");
+      expect(everything, name).toContain(crisis.id);
+      expect(everything, name).not.toContain(crisis.tokens.trainer);
+      expect(
+        commands.filter((command) => everything.includes(command)),
+        name,
+      ).toEqual([]);
+    });
   });
 });
 
-test("a trainer sees how a write becomes safe, also while time stands still", async ({ open }) => {
-  const { id, tokens } = await sandboxAt("truth-crisis", 40, true);
-  const path = `/sandboxes/${id}/cluster`;
-  const note = /writes .*; quorum after \d.*ms, acked by (store|etcd)-\d/;
+soakTest(
+  "a trainer sees how a write becomes safe, also while time stands still",
+  async ({ open }) => {
+    const { id, tokens } = await sandboxAt("truth-crisis", 40, true);
+    const path = `/sandboxes/${id}/cluster`;
+    const note = /writes .*; quorum after \d.*ms, acked by (store|etcd)-\d/;
 
-  const page = await open(path, { token: tokens.trainer });
-  await page.getByText(note).waitFor();
-  await page.getByLabel("Selected node").selectOption("etcd-0");
-  await page.getByText(/etcd-0 writes entry \d+;/).waitFor();
-  await picture(page, "cluster-write");
+    const page = await open(path, { token: tokens.trainer });
+    await page.getByText(note).waitFor();
+    await page.getByLabel("Selected node").selectOption("etcd-0");
+    await page.getByText(/etcd-0 writes entry \d+;/).waitFor();
+    await picture(page, "cluster-write");
 
-  const other = await open(path, { token: tokens.onCall });
-  await drawn(other);
-  expect(await other.getByText("Write in slow motion").count()).toBe(0);
-});
+    const other = await open(path, { token: tokens.onCall });
+    await drawn(other);
+    expect(await other.getByText("Write in slow motion").count()).toBe(0);
+  },
+);
 
 test("a trainer breaks the cluster and mends it, without a word to type", async ({ open }) => {
   const { id, tokens } = await sandboxAt("plain-cluster", 10);
@@ -138,7 +169,7 @@ test("dashboard charts have axes with units, and show values on hover and by key
   await chart.getByRole("tooltip").waitFor({ state: "detached" });
 });
 
-test("the clock heatmap has a time axis and hover values", async ({ open }) => {
+soakTest("the clock heatmap has a time axis and hover values", async ({ open }) => {
   const page = await open(`/sandboxes/${crisis.id}/time`, { token: crisis.tokens.onCall });
   const heatmap = page.getByRole("figure", { name: "Clock offsets by node" });
   await heatmap.locator("[data-axis=time]").getByText("2:00").waitFor();
