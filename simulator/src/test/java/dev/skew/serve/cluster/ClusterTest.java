@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.serve.journal.SilentLog;
 import dev.skew.testkit.ConcurrentCallers;
 import dev.skew.testkit.Poll;
 import dev.skew.testkit.Soak;
@@ -23,9 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 @Order(2)
+@ExtendWith(SilentLog.class)
 class ClusterTest {
 
   private static final String SCENARIO =
