@@ -146,6 +146,12 @@ class ArchitectureTest {
   /** The comparison with real etcd clusters, which {@code skew fidelity} calls. */
   private static final String FIDELITY = ROOT + ".system.etcd.fidelity";
 
+  /**
+   * These run and watch the child processes that answer SQL. They see copies of tables and no
+   * simulation, and only {@code EngineProcess} reads the clock, for the deadline of a query.
+   */
+  private static final String SQL_PROCESSES = ROOT + "\\.observe\\.sql\\.Engine(Main|Pool|Process)";
+
   /** Where actors live, or are driven from. */
   private static final String[] PEKKO_IS_SEEN_IN =
       packages("kernel.pekko", "world.node", "world.workload", "serve..");
@@ -418,6 +424,8 @@ class ArchitectureTest {
         .and()
         .doNotHaveFullyQualifiedName(
             FIDELITY + ".FidelityStudy") // runs whole simulations in parallel
+        .and()
+        .haveNameNotMatching(SQL_PROCESSES)
         .should()
         .dependOnClassesThat(
             resideInAPackage("java.util.concurrent..")
@@ -432,6 +440,8 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackage(ROOT + ".serve..")
+        .and()
+        .doNotHaveFullyQualifiedName(ROOT + ".observe.sql.EngineProcess")
         .should()
         .accessTargetWhere(WALL_CLOCK)
         .check(classes);

@@ -4,15 +4,11 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.table.Table;
 import dev.skew.observe.table.TableSchema;
 import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.duckdb.DuckDBAppender;
-import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,43 +36,28 @@ final class DuckDb {
   private DuckDb() {}
 
   /**
-   * Opens a database.
+   * The statements that set up a database with empty tables.
    *
    * @param nowNanos what its clock shows, since the Unix epoch
    * @param exportFile the one file that may be written, or null
    */
-  static DuckDBConnection open(
+  static String setup(
       List<Table> tables, long nowNanos, SqlLimits limits, @Nullable Path exportFile) {
-    try {
-      DuckDBConnection connection =
-          DriverManager.getConnection("jdbc:duckdb:").unwrap(DuckDBConnection.class);
-      try (Statement statement = connection.createStatement()) {
-        statement.execute("SET threads = 1");
-        statement.execute("SET TimeZone = 'UTC'");
-        for (Table table : tables) {
-          fill(connection, statement, table);
-        }
-        setClock(statement, nowNanos);
-        lock(statement, limits, exportFile);
-      }
-      return connection;
-    } catch (SQLException e) {
-      throw new IllegalStateException("cannot start DuckDB: " + e.getMessage(), e);
-    }
+    StringJoiner script = new StringJoiner(";\n");
+    script.add("SET threads = 1");
+    script.add("SET TimeZone = 'UTC'");
+    tables.forEach(table -> script.add(create(table.schema())));
+    setClock(script, nowNanos);
+    lock(script, limits, exportFile);
+    return script.toString();
   }
 
-  private static void fill(DuckDBConnection connection, Statement statement, Table table)
-      throws SQLException {
-    TableSchema schema = table.schema();
+  private static String create(TableSchema schema) {
     String columns =
         schema.columns().stream()
             .map(column -> quoted(column.name()) + " " + type(column.type()))
             .collect(Collectors.joining(", "));
-    statement.execute("CREATE TABLE " + quoted(schema.name()) + " (" + columns + ")");
-    try (DuckDBAppender appender =
-        connection.createAppender(DuckDBConnection.DEFAULT_SCHEMA, schema.name())) {
-      table.writeTo(new AppenderSink(appender));
-    }
+    return "CREATE TABLE " + quoted(schema.name()) + " (" + columns + ")";
   }
 
   static String type(TableSchema.Type type) {
@@ -89,27 +70,26 @@ final class DuckDb {
     };
   }
 
-  private static void setClock(Statement statement, long nowNanos) throws SQLException {
+  private static void setClock(StringJoiner script, long nowNanos) {
     long micros = Math.floorDiv(nowNanos, SimTime.MICROSECOND);
     for (Map.Entry<String, String> function : CLOCK.entrySet()) {
-      statement.execute(
-          "CREATE MACRO %s() AS CAST(make_timestamp(%d) AS %s)"
+      script.add(
+          "CREATE MACRO %s() AS CAST(make_timestamp(%s) AS %s)"
               .formatted(quoted(function.getKey()), micros, function.getValue()));
     }
   }
 
   /** The last setting is that no other may be changed. */
-  private static void lock(Statement statement, SqlLimits limits, @Nullable Path exportFile)
-      throws SQLException {
-    statement.execute("SET memory_limit = '" + limits.memoryMegabytes() + "MB'");
-    statement.execute("SET temp_directory = ''");
-    statement.execute("SET max_execution_time = " + limits.seconds() * 1000L);
-    statement.execute("SET errors_as_json = true");
+  private static void lock(StringJoiner script, SqlLimits limits, @Nullable Path exportFile) {
+    script.add("SET memory_limit = '" + limits.memoryMegabytes() + "MB'");
+    script.add("SET temp_directory = ''");
+    script.add("SET max_execution_time = " + limits.seconds() * 1000L);
+    script.add("SET errors_as_json = true");
     if (exportFile != null) {
-      statement.execute("SET allowed_paths = [" + literal(exportFile.toString()) + "]");
+      script.add("SET allowed_paths = [" + literal(exportFile.toString()) + "]");
     }
-    statement.execute("SET enable_external_access = false");
-    statement.execute("SET lock_configuration = true");
+    script.add("SET enable_external_access = false");
+    script.add("SET lock_configuration = true");
   }
 
   static String literal(String text) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.util.List;
 
 /** Says what DuckDB has against a query in one sentence, with line and column before it. */
@@ -29,8 +28,17 @@ final class QueryErrors {
    *
    * @param prefixBytes how much stood before it when DuckDB got it
    */
-  SqlQueryException of(SQLException e, String query, int prefixBytes) {
+  SqlQueryException of(EngineException e, String query, int prefixBytes) {
     String text = String.valueOf(e.getMessage());
+    return switch (e.kind()) {
+      case REJECTED -> rejected(text, query, prefixBytes);
+      case TIME -> new SqlQueryException(timedOut());
+      case MEMORY -> new SqlQueryException(outOfMemory());
+      case OTHER -> new SqlQueryException(text);
+    };
+  }
+
+  private SqlQueryException rejected(String text, String query, int prefixBytes) {
     JsonNode error = MissingNode.getInstance();
     try {
       error = JSON.readTree(text.substring(Math.max(0, text.indexOf('{'))));
@@ -53,14 +61,20 @@ final class QueryErrors {
 
   private String words(JsonNode error, String message) {
     return switch (error.path("exception_type").asText()) {
-      case "INTERRUPT" -> "query timed out after " + limits.seconds() + " s; narrow the query";
-      case "Out of Memory" ->
-          "query exceeded the memory limit of "
-              + limits.memoryMegabytes()
-              + " MB; narrow the query";
+      case "INTERRUPT" -> timedOut();
       case "Permission" -> "file and network access is disabled";
       default -> ofNames(error, message);
     };
+  }
+
+  private String timedOut() {
+    return "query timed out after " + limits.seconds() + " s; narrow the query";
+  }
+
+  private String outOfMemory() {
+    return "query exceeded the memory limit of "
+        + limits.memoryMegabytes()
+        + " MB; narrow the query";
   }
 
   private String ofNames(JsonNode error, String message) {

@@ -30,6 +30,11 @@ final class QueryTree {
     return names;
   }
 
+  /** Whether it can read tables that it does not name, as {@code query_table()} does. */
+  boolean readsIndirectly() {
+    return !find(node -> Set.of("TABLE_FUNCTION", "SHOW_REF").contains(typeOf(node))).isEmpty();
+  }
+
   /** Whether rows are written, changed or deleted on its way (INSERT_QUERY_NODE and its like). */
   boolean changesAnything() {
     return !find(node -> typeOf(node).endsWith("_QUERY_NODE")).isEmpty();

@@ -46,6 +46,10 @@ public record SqlAnswer(
    */
   public record Column(String name, String type) {}
 
+  SqlAnswer withHints(List<String> others) {
+    return new SqlAnswer(columns, rows, isCut, isVertical, others);
+  }
+
   SqlAnswer vertical(boolean on) {
     return new SqlAnswer(columns, rows, isCut, on, hints);
   }

@@ -1,26 +1,24 @@
 package dev.skew.observe.sql;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.observe.table.Table;
 import dev.skew.observe.table.TableSource;
 import java.nio.file.Path;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of a sandbox at one instant, to be asked in SQL. Nothing is copied before the first
- * question that needs it; from then on the tables stay what they were.
+ * The tables of a sandbox at one instant, to be asked in SQL. Each query gets a fresh DuckDB
+ * database in a child process, with a copy of the tables that it reads.
  */
 public final class SqlDatabase implements AutoCloseable {
 
@@ -30,7 +28,10 @@ public final class SqlDatabase implements AutoCloseable {
   private static final String PREFIX = "FROM (\n";
 
   private static final Pattern VERTICAL = Pattern.compile("\\\\G\\s*$");
-  private static final Pattern END = Pattern.compile("[;\\s]+$");
+  private static final Pattern END = Pattern.compile("(?<![;\\s])[;\\s]++$");
+
+  /** Bounds the syntax tree, which this process inspects. */
+  private static final int MAX_QUERY_CHARACTERS = 100_000;
 
   private final List<Table> tables;
   private final long nowNanos;
@@ -38,7 +39,9 @@ public final class SqlDatabase implements AutoCloseable {
   private final @Nullable Path exportFile;
   private final CatalogStatements catalog;
   private final QueryErrors errors;
-  private @Nullable DuckDBConnection connection;
+  private final EnginePool engines;
+  private long loadedRows;
+  private Duration cpuTime = Duration.ZERO;
 
   /**
    * @param nowNanos what its clock shows, in nanoseconds since the Unix epoch
@@ -46,6 +49,16 @@ public final class SqlDatabase implements AutoCloseable {
    */
   public SqlDatabase(
       List<Table> tables, long nowNanos, SqlLimits limits, Optional<Path> exportFile) {
+    this(tables, nowNanos, limits, exportFile, EnginePool.SHARED);
+  }
+
+  SqlDatabase(
+      List<Table> tables,
+      long nowNanos,
+      SqlLimits limits,
+      Optional<Path> exportFile,
+      EnginePool engines) {
+    this.engines = engines;
     this.tables = List.copyOf(tables);
     this.nowNanos = nowNanos;
     this.limits = limits;
@@ -72,9 +85,9 @@ public final class SqlDatabase implements AutoCloseable {
       return known.get().vertical(isVertical);
     }
     String query = TableSource.expand(statement);
-    List<String> hints = hints(query);
     String limited = PREFIX + query + "\n) LIMIT " + (limits.rows() + 1L);
-    return run(query, limited, values, prepared -> SqlRows.read(prepared, limits.rows(), hints))
+    return run(
+            query, (engine, hints) -> engine.query(limited, values, limits.rows()).withHints(hints))
         .vertical(isVertical);
   }
 
@@ -89,25 +102,27 @@ public final class SqlDatabase implements AutoCloseable {
     if (exportFile == null) {
       throw new IllegalStateException("opened without a file to export to");
     }
-    String statement = bare(question);
-    String query = TableSource.expand(statement);
-    hints(query);
+    String query = TableSource.expand(bare(question));
     boolean isCsv = exportFile.toString().endsWith(".csv");
-    String copy =
-        "COPY ("
-            + (isCsv ? escapedForCsv(query, values) : "\n" + query)
-            + "\n) TO "
+    String target =
+        "\n) TO "
             + DuckDb.literal(exportFile.toString())
             + (isCsv ? " (FORMAT csv, HEADER" : " (FORMAT parquet")
             + ", USE_TMP_FILE false)";
-    return run(query, copy, values, PreparedStatement::executeUpdate);
+    return run(
+        query,
+        (engine, hints) -> {
+          String source = isCsv ? escapedForCsv(engine, query, values) : "\n" + query;
+          return engine.copy("COPY (" + source + target, values);
+        });
   }
 
-  private String escapedForCsv(String query, List<String> values) throws SqlQueryException {
+  private static String escapedForCsv(EngineSession engine, String query, List<String> values)
+      throws EngineException {
     String from = PREFIX + query + "\n)";
-    SqlAnswer header =
-        run(query, from + " LIMIT 0", values, prepared -> SqlRows.read(prepared, 0, List.of()));
-    return from + " SELECT " + CsvText.selectList(header.columns());
+    return from
+        + " SELECT "
+        + CsvText.selectList(engine.query(from + " LIMIT 0", values, 0).columns());
   }
 
   /** A question without its terminator. */
@@ -116,113 +131,90 @@ public final class SqlDatabase implements AutoCloseable {
     return END.matcher(statement).replaceFirst("");
   }
 
-  /** What is done with a query that has all its values. */
+  /** The number of rows that queries have copied into the engine. */
+  public long loadedRows() {
+    return loadedRows;
+  }
+
+  /** The CPU time that queries have taken in the engine, without loading rows. */
+  public Duration cpuTime() {
+    return cpuTime;
+  }
+
+  /** What is done with a valid query once its tables are loaded. */
   @FunctionalInterface
   private interface Work<T> {
-    T on(PreparedStatement prepared) throws SQLException;
+    T on(EngineSession engine, List<String> hints) throws EngineException;
   }
 
-  private <T> T run(String query, String text, List<String> values, Work<T> work)
-      throws SqlQueryException {
-    DuckDBConnection database = database();
-    try (Statement transaction = database.createStatement()) {
-      transaction.execute("BEGIN TRANSACTION READ ONLY");
-      try (PreparedStatement prepared = database.prepareStatement(text)) {
-        bind(prepared, values);
-        return work.on(prepared);
-      } finally {
-        transaction.execute("ROLLBACK");
-      }
-    } catch (SQLException e) {
-      throw errors.of(e, query, text.indexOf('\n') + 1);
-    }
-  }
-
-  private static void bind(PreparedStatement prepared, List<String> values)
-      throws SQLException, SqlQueryException {
-    int wanted = prepared.getParameterMetaData().getParameterCount();
-    if (wanted != values.size()) {
+  private <T> T run(String query, Work<T> work) throws SqlQueryException {
+    if (query.length() > MAX_QUERY_CHARACTERS) {
       throw new SqlQueryException(
-          "wrong number of values for '?' placeholders: expected "
-              + wanted
-              + ", got "
-              + values.size());
+          "a query is limited to " + MAX_QUERY_CHARACTERS + " characters, got " + query.length());
     }
-    for (int i = 0; i < wanted; i++) {
-      prepared.setString(i + 1, values.get(i));
+    EngineSession engine = new EngineSession(engines, limits);
+    try (engine) {
+      engine.open(DuckDb.setup(tables, nowNanos, limits, exportFile));
+      QueryTree tree = parse(engine, query);
+      List<String> hints = new ArrayList<>(new GroupCheck(query).hints(tree));
+      hints.addAll(load(engine, tree));
+      return work.on(engine, hints);
+    } catch (EngineException e) {
+      throw errors.of(e, query, engine.lastStatement().indexOf('\n') + 1);
+    } finally {
+      cpuTime = cpuTime.plus(engine.cpuTime());
     }
   }
 
-  /** Parses a query, refuses what is none, and says what its author may not have thought of. */
-  private List<String> hints(String query) throws SqlQueryException {
-    QueryTree tree = parse(query);
-    List<String> hints = new ArrayList<>(new GroupCheck(query).hints(tree));
-    Set<String> read = tree.tables();
+  /** Loads the tables that a query may read, and returns hints about missing rows. */
+  private List<String> load(EngineSession engine, QueryTree tree) throws EngineException {
+    Set<String> named = tree.tables();
+    // Any other name may be a system view, which reports the sizes of all tables.
+    boolean loadsAll = tree.readsIndirectly() || !names().containsAll(named);
+    List<String> hints = new ArrayList<>();
     for (Table table : tables) {
       String name = table.schema().name();
-      if (read.contains(name) && table.dropped() > 0) {
+      boolean isNamed = named.contains(name.toLowerCase(Locale.ROOT));
+      long rows = isNamed || loadsAll ? engine.append(table) : 0;
+      loadedRows += rows;
+      if (isNamed && table.dropped() > 0) {
         hints.add(
             "retention dropped the oldest rows of %2$s (%1$,d dropped)"
                 .formatted(table.dropped(), name));
-      } else if (read.contains(name) && isEmpty(name)) {
+      } else if (isNamed && rows == 0) {
         hints.add(name + " has no rows in this run");
       }
     }
     return hints;
   }
 
-  private QueryTree parse(String query) throws SqlQueryException {
-    try (PreparedStatement parser = database().prepareStatement("SELECT json_serialize_sql(?)")) {
-      parser.setString(1, query);
-      try (ResultSet result = parser.executeQuery()) {
-        result.next();
-        JsonNode parsed = JSON.readTree(result.getString(1));
-        if (parsed.path("error").asBoolean()) {
-          throw errors.ofText(parsed, query);
-        }
-        if (parsed.path("statements").size() != 1) {
-          throw new SqlQueryException(
-              "expected exactly one statement, got " + parsed.path("statements").size());
-        }
-        QueryTree tree = new QueryTree(parsed.path("statements").path(0));
-        if (tree.changesAnything()) {
-          throw new SqlQueryException("the database is read-only");
-        }
-        return tree;
-      }
-    } catch (SQLException e) {
-      throw errors.of(e, query, 0);
+  /** Parses a query, and refuses any other statement. */
+  private QueryTree parse(EngineSession engine, String query)
+      throws EngineException, SqlQueryException {
+    SqlAnswer json = engine.query("SELECT json_serialize_sql(?)", List.of(query), 1);
+    JsonNode parsed;
+    try {
+      parsed = JSON.readTree(String.valueOf(json.rows().get(0).get(0)));
+    } catch (StreamConstraintsException e) {
+      throw new SqlQueryException("the query is nested too deeply; simplify it");
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the DuckDB parser returned invalid JSON", e);
     }
-  }
-
-  private boolean isEmpty(String table) {
-    try (Statement statement = database().createStatement();
-        ResultSet rows = statement.executeQuery("FROM \"" + table + "\" LIMIT 1")) {
-      return !rows.next();
-    } catch (SQLException e) {
-      throw new IllegalStateException(table + " cannot be read", e);
+    if (parsed.path("error").asBoolean()) {
+      throw errors.ofText(parsed, query);
     }
-  }
-
-  private DuckDBConnection database() {
-    DuckDBConnection open = connection;
-    if (open == null) {
-      open = DuckDb.open(tables, nowNanos, limits, exportFile);
-      connection = open;
+    if (parsed.path("statements").size() != 1) {
+      throw new SqlQueryException(
+          "expected exactly one statement, got " + parsed.path("statements").size());
     }
-    return open;
+    QueryTree tree = new QueryTree(parsed.path("statements").path(0));
+    if (tree.changesAnything()) {
+      throw new SqlQueryException("the database is read-only");
+    }
+    return tree;
   }
 
+  /** Nothing is held between queries. */
   @Override
-  public void close() {
-    try {
-      if (connection != null) {
-        connection.close();
-      }
-    } catch (SQLException e) {
-      throw new IllegalStateException("cannot close DuckDB", e);
-    }
-  }
+  public void close() {}
 }

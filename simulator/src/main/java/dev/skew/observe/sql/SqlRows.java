@@ -1,7 +1,7 @@
 package dev.skew.observe.sql;
 
-import dev.skew.observe.sql.SqlAnswer.Column;
-import java.sql.PreparedStatement;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -10,12 +10,11 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what DuckDB answers into values that anybody can write out. */
+/** Writes a DuckDB result as the body of a reply. */
 final class SqlRows {
 
   /** As DuckDB writes dates: a fraction only where there is one. */
@@ -25,47 +24,44 @@ final class SqlRows {
           .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
           .toFormatter(Locale.ROOT);
 
+  /** Accounts for the object that holds a value in the parent. */
+  private static final int BYTES_PER_VALUE = 16;
+
   private SqlRows() {}
 
   /**
-   * Asks and reads the answer.
+   * Writes the column names, the column types and the first rows.
    *
-   * @param rowsMax how many rows at most; there may be one more, which is left away
+   * @return false if they exceed the size of a reply
    */
-  static SqlAnswer read(PreparedStatement prepared, int rowsMax, List<String> hints)
-      throws SQLException {
-    try (ResultSet result = prepared.executeQuery()) {
-      return read(result, rowsMax, hints);
-    }
-  }
-
-  private static SqlAnswer read(ResultSet result, int rowsMax, List<String> hints)
-      throws SQLException {
+  static boolean write(ResultSet result, int rowsMax, DataOutputStream out)
+      throws SQLException, IOException {
     ResultSetMetaData header = result.getMetaData();
-    List<Column> columns = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    List<String> types = new ArrayList<>();
     for (int i = 1; i <= header.getColumnCount(); i++) {
-      columns.add(new Column(header.getColumnName(i), header.getColumnTypeName(i)));
+      names.add(header.getColumnName(i));
+      types.add(header.getColumnTypeName(i));
     }
-    List<List<@Nullable Object>> rows = new ArrayList<>();
-    boolean hasMore = result.next();
-    while (hasMore && rows.size() < rowsMax) {
+    Wire.writeValues(out, names);
+    Wire.writeValues(out, types);
+    for (long rows = 1; rows <= rowsMax && result.next(); rows++) {
       List<@Nullable Object> row = new ArrayList<>();
-      for (int i = 1; i <= columns.size(); i++) {
+      for (int i = 1; i <= names.size(); i++) {
         row.add(value(result, i));
       }
-      rows.add(Collections.unmodifiableList(row));
-      hasMore = result.next();
+      Wire.writeValues(out, row);
+      if (out.size() + rows * names.size() * BYTES_PER_VALUE > Wire.MAX_REPLY_BYTES) {
+        return false;
+      }
     }
-    return new SqlAnswer(columns, rows, hasMore, false, hints);
+    return true;
   }
 
   private static @Nullable Object value(ResultSet result, int column) throws SQLException {
     Object value = result.getObject(column);
-    if (value instanceof java.sql.Timestamp) {
-      return TIMESTAMP.format(result.getObject(column, LocalDateTime.class));
-    }
-    return value == null || value instanceof Number || value instanceof Boolean
-        ? value
-        : value.toString();
+    return value instanceof java.sql.Timestamp
+        ? TIMESTAMP.format(result.getObject(column, LocalDateTime.class))
+        : value;
   }
 }

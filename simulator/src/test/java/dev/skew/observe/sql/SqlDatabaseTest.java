@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SqlDatabaseTest {
 
   private static final long NOON = 1_793_534_400L * SimTime.SECOND;
-  private static final SqlLimits SMALL = new SqlLimits(5, 1, 200);
+  private static final SqlLimits SMALL = new SqlLimits(5, 60, 200);
 
   @TempDir private static Path folder = Path.of("");
 
@@ -151,7 +151,11 @@ class SqlDatabaseTest {
 
   @Test
   void aQueryThatCostsTooMuchIsGivenUp() {
-    assertThatThrownBy(() -> ask("SELECT sum(a.range % 7) FROM range(100000000000) a"))
+    SqlDatabase hasty =
+        new SqlDatabase(List.of(), NOON, new SqlLimits(5, 1, 200), Optional.empty());
+
+    assertThatThrownBy(
+            () -> hasty.ask("SELECT sum(a.range % 7) FROM range(100000000000) a", List.of()))
         .hasMessage("query timed out after 1 s; narrow the query");
     assertThatThrownBy(
             () -> ask("SELECT length(string_agg(repeat('x', 1000000), '')) FROM range(100000)"))
@@ -189,6 +193,18 @@ class SqlDatabaseTest {
 
     assertThat(answer.rows()).hasSize(2);
     assertThat(answer.hints()).isEmpty();
+  }
+
+  @Test
+  void onlyTheTablesThatAQueryCanReadAreLoaded() throws SqlQueryException {
+    SqlDatabase fresh =
+        new SqlDatabase(List.of(new Writes(0)), NOON, SqlLimits.STANDARD, Optional.empty());
+
+    fresh.ask("SELECT 1", List.of());
+
+    assertThat(fresh.loadedRows()).isZero();
+    assertThat(ask("SELECT count(*) FROM query_table('wri' || 'tes')")).containsExactly("[10]");
+    assertThat(ask("SELECT estimated_size FROM duckdb_tables")).containsExactly("[10]");
   }
 
   @Test
