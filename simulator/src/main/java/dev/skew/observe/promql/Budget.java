@@ -18,6 +18,7 @@ final class Budget {
           "query processing would load too many samples into memory in query execution: more than "
               + limits.samples());
     }
+    limits.onSamples().accept(samples);
   }
 
   /** Long work asks now and then. */

@@ -1,6 +1,7 @@
 package dev.skew.observe.promql;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * How an engine answers.
@@ -20,11 +21,16 @@ public record PromqlOptions(
    * @param points between the start and the end of a range query
    * @param samples read and computed
    * @param isTimeUp asked now and then; ends the query
+   * @param onSamples is told of samples as they are read or computed
    */
-  public record Limits(int points, long samples, BooleanSupplier isTimeUp) {
+  public record Limits(int points, long samples, BooleanSupplier isTimeUp, LongConsumer onSamples) {
 
     /** Those of Prometheus. */
     public static final Limits DEFAULT = new Limits(11_000, 50_000_000);
+
+    public Limits(int points, long samples, BooleanSupplier isTimeUp) {
+      this(points, samples, isTimeUp, count -> {});
+    }
 
     /** Without haste. */
     public Limits(int points, long samples) {

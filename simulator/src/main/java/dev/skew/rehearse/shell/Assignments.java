@@ -117,6 +117,7 @@ final class Assignments {
       return index;
     }
     long given = calculate(context, index);
+    context.job().spendOn(given < 0 ? 4L * variable.elements().size() : 0);
     long position = given < 0 ? variable.nextIndex() + given : given;
     if (position < 0 || position > MAX_INDEX) {
       throw Jump.abort("bash: " + name + ": bad array subscript");

@@ -69,14 +69,15 @@ final class Conditions {
 
   private boolean matches(String text, String operator, String pattern) {
     if (!operator.equals("=~")) {
-      return new Glob(pattern).matches(text) != operator.equals("!=");
+      return context.job().matches(new Glob(pattern), text) != operator.equals("!=");
     }
     if (pattern.length() > MAX_REGEX || repetitions(pattern) > MAX_REGEX * 10) {
       throw error("the regular expression is too large");
     }
     try {
-      Matcher matcher =
-          Pattern.compile(pattern, Pattern.DOTALL | Pattern.LONGEST_MATCH).matcher(text);
+      Pattern compiled = Pattern.compile(pattern, Pattern.DOTALL | Pattern.LONGEST_MATCH);
+      context.job().spendOnMatch(text, compiled.programSize());
+      Matcher matcher = compiled.matcher(text);
       List<String> groups = new ArrayList<>();
       if (matcher.find()) {
         for (int i = 0; i <= matcher.groupCount(); i++) {

@@ -4,6 +4,7 @@ import dev.skew.rehearse.shell.syntax.Parser;
 import dev.skew.rehearse.shell.syntax.SyntaxException;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Everything in which a command runs.
@@ -109,6 +110,9 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     if (turn instanceof Turn.Request request) {
       return job.<ShellAnswer>await(0, resume -> new Turn.Request(request.call(), resume))
           .then(answer -> follow(request.then().apply(answer)));
+    }
+    if (turn instanceof Turn.Offload offload) {
+      return job.<Supplier<Turn>>suspend(offload::continuing).then(then -> follow(then.get()));
     }
     return emit(((Turn.Done) turn).answer());
   }

@@ -124,14 +124,7 @@ final class Expander {
     Call call = context.call();
     String path = "/dev/fd/" + (63 - context.job().cleanups.size() % PIPE_NAMES);
     try {
-      context
-          .files()
-          .store(
-              call,
-              VirtualFile.text(
-                  path,
-                  context.job().session.hosts().premises().dateNanos(call.host()),
-                  () -> text));
+      context.files().store(call, path, text, false);
     } catch (FileException e) {
       throw Jump.abort("bash: cannot make pipe for process substitution: " + e.getMessage());
     }
@@ -151,6 +144,7 @@ final class Expander {
     List<String> arguments = new ArrayList<>();
     for (List<Piece> field : Piece.split(pieces, context.variables().value("IFS", " \t\n"))) {
       String pattern = field.stream().map(Piece::pattern).collect(joining());
+      context.job().spendOn(4L * pattern.length());
       boolean isGlob =
           !context.state().options.contains("noglob") && new Glob(pattern).hasWildcards();
       List<String> paths = isGlob ? paths(pattern) : List.of();

@@ -41,14 +41,12 @@ final class InputBuiltins {
         line.append(QUOTE).append((char) c);
       }
     }
-    context.job().spendOn(line.length());
+    context.job().spendOn(4L * line.length());
     String separators = context.variables().value("IFS", " \t\n");
     if (arguments.has("-a")) {
-      context
-          .variables()
-          .setArray(
-              checked(arguments.value("-a", "")),
-              split(line.toString(), separators, Integer.MAX_VALUE));
+      List<String> values = split(line.toString(), separators, Integer.MAX_VALUE);
+      context.job().spend(values.size() / 50);
+      context.variables().setArray(checked(arguments.value("-a", "")), values);
     } else {
       List<String> names = arguments.operands().isEmpty() ? List.of("REPLY") : arguments.operands();
       List<String> values =

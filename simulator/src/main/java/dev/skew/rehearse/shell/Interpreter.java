@@ -179,7 +179,8 @@ final class Interpreter {
             patterns -> {
               context.job().spendOn((long) patterns.size() * (subject.length() + 500));
               if (!fallsThrough
-                  && patterns.stream().noneMatch(each -> new Glob(each).matches(subject))) {
+                  && patterns.stream()
+                      .noneMatch(each -> context.job().matches(new Glob(each), subject))) {
                 return select(context, subject, rest, false);
               }
               Task<Integer> body = run(context, arm.body());

@@ -2,6 +2,7 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.ShellAnswer.Chunk;
+import dev.skew.rehearse.shell.syntax.Glob;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class Job {
   /** A loop that waits between its passes does not run out of steps. */
   private static final long NANOS_PER_REFUNDED_STEP = 5 * SimTime.MILLISECOND;
 
-  private static final int CHARACTERS_PER_STEP = 2_000;
+  static final int CHARACTERS_PER_STEP = 2_000;
 
   final ToolSpec.Session session;
   final Commands commands;
@@ -42,16 +43,22 @@ final class Job {
   /** The job of the typed line, whose steps a nested job spends. */
   private final @Nullable Job root;
 
+  private final WorkMeter meter;
   private final List<Chunk> chunks = new ArrayList<>();
   private long characters;
   private long steps;
   private long elapsedNanos;
   private boolean isCancelled;
 
-  Job(ToolSpec.Session session, Commands commands, @Nullable Job root) {
+  Job(Workstation session, Commands commands, @Nullable Job root) {
     this.session = session;
     this.commands = commands;
     this.root = root;
+    this.meter = session.meter();
+    if (root == null) {
+      meter.take(); // Completions also read files.
+      meter.restartClock();
+    }
   }
 
   /** Adds to what the terminal shows. */
@@ -84,8 +91,8 @@ final class Job {
       root.spend(cost);
       return;
     }
-    steps += cost;
-    if (steps > MAX_STEPS) {
+    steps += cost + meter.take();
+    if (steps > MAX_STEPS || meter.isOvertime()) {
       throw Jump.limit("step limit exceeded; end the loop, or sleep between its passes");
     }
   }
@@ -95,9 +102,23 @@ final class Job {
     spend(length / CHARACTERS_PER_STEP);
   }
 
+  /** Charges for a match before it runs: the matcher may try each part of a pattern everywhere. */
+  void spendOnMatch(String text, long patternSize) {
+    spendOn(text.length() * (10 + patternSize / 2));
+  }
+
+  /** The same for a shell pattern, which is compared as text if it has no wildcards. */
+  boolean matches(Glob glob, String text) {
+    if (glob.hasWildcards()) {
+      spendOnMatch(text, glob.pattern().length());
+    }
+    return glob.matches(text);
+  }
+
   /** Makes every further wait end the line. */
   void cancel() {
     isCancelled = true;
+    meter.restartClock();
   }
 
   long elapsedNanos() {
@@ -137,19 +158,29 @@ final class Job {
    *     still
    */
   <T> Task<T> await(long nanos, Function<Function<T, Turn>, Turn> turn) {
-    if (isCancelled) {
-      throw new Jump(Jump.Kind.STOP, Jump.INTERRUPTED);
-    }
+    Task<T> suspension = suspend(turn);
     if (elapsedNanos > deadlineNanos) {
       throw new Jump(Jump.Kind.TIMEOUT, 0);
     }
     long before = session.hosts().premises().nowNanos();
+    return suspension.map(
+        result -> {
+          long passed = Math.max(nanos, session.hosts().premises().nowNanos() - before);
+          elapsedNanos += passed;
+          steps = Math.max(0, steps - passed / NANOS_PER_REFUNDED_STEP);
+          return result;
+        });
+  }
+
+  /** Hands over a turn whose duration neither counts as waiting nor gives steps back. */
+  <T> Task<T> suspend(Function<Function<T, Turn>, Turn> turn) {
+    if (isCancelled) {
+      throw new Jump(Jump.Kind.STOP, Jump.INTERRUPTED);
+    }
     return new Task.Suspend<T>(turn)
         .map(
             result -> {
-              long passed = Math.max(nanos, session.hosts().premises().nowNanos() - before);
-              elapsedNanos += passed;
-              steps = Math.max(0, steps - passed / NANOS_PER_REFUNDED_STEP);
+              meter.restartClock();
               return result;
             });
   }

@@ -25,6 +25,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
             ? name
             : index.equals("@") || index.equals("*") ? index : "";
     List<String> values = values(index, !all.isEmpty());
+    context.job().spendOn(4L * values.size());
     if (parameter.operator().matches(":?[-=+?]")) {
       return fallback(values, all, index);
     }
@@ -64,7 +65,9 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
       int position = Integer.parseInt(name);
       return position == 0
           ? Optional.of(state.name)
-          : state.arguments.stream().skip(position - 1L).findFirst();
+          : Optional.of(state.arguments)
+              .filter(all -> position <= all.size())
+              .map(all -> all.get(position - 1));
     }
     Map<String, String> elements = context.variables().get(name).elements();
     if (!elements.isEmpty()) {
@@ -154,6 +157,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
 
   private String edited(String value, Glob glob, String replacement) {
     String operator = parameter.operator();
+    context.job().spendOnMatch(value, glob.pattern().length());
     String edited =
         switch (operator) {
           case "#", "##" -> glob.removePrefix(value, operator.length() == 2);
@@ -161,7 +165,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
           case "^", "^^", ",", ",," -> recased(value, glob);
           default -> glob.replace(value, operator, replacement, Job.MAX_CHARACTERS);
         };
-    context.job().spendOn(10L * (value.length() + edited.length()));
+    context.job().spendOn(10L * edited.length());
     return edited;
   }
 

@@ -6,6 +6,7 @@ import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
+import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlDatabase;
@@ -35,19 +36,39 @@ public final class Queries {
   /** A value that a page leaves to its reader. */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
-          "\\bfrom\\s+(?<table>\\w+)\\b[^']*?\\b(?<column>\\w+)\\s*=\\s*\\?",
+          "\\bfrom\\s+(?<table>\\w+)\\b[^']{0,1000}?\\b(?<column>\\w{1,64})\\s{0,64}=\\s*\\?",
           Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
   /** Nobody reads more on a terminal, and a run that is live waits for its answer. */
   private static final SqlLimits LIMITS = new SqlLimits(1_000, 5, 512);
+
+  /** The samples of a PromQL query are on the heap that all sandboxes share. */
+  private static final long MAX_SAMPLES = 10_000_000;
+
+  /** What work costs in the steps of a line. A query creates a database and copies rows to it. */
+  private static final int QUERY_STEPS = 400;
+
+  private static final int ROWS_PER_STEP = 500;
+  private static final int SAMPLES_PER_STEP = 500;
+
+  /** DuckDB does not count its work, so a slow query is charged for CPU time beyond this. */
+  private static final long FREE_QUERY_MILLIS = 250;
+
+  private static final int STEPS_PER_MILLISECOND = 10;
 
   private static final String NO_SERIES = "no series";
 
   private final SiteRecorder site;
   private final Monitoring monitoring;
+  private final WorkMeter meter;
   private Supplier<Alertmanager> alertmanager;
+  private boolean isOffloaded;
+  private long unchargedSamples;
 
-  Queries(SiteRecorder site, Monitoring monitoring) {
+  Queries(SiteRecorder site, Monitoring monitoring, WorkMeter meter) {
+    this.meter = meter;
     this.site = site;
     this.monitoring = monitoring;
     this.alertmanager = () -> Alertmanager.readOnly(monitoring.scenario().routing(), List.of());
@@ -56,6 +77,25 @@ public final class Queries {
   /** Replaces the default routing, which has no silences. */
   void connect(Supplier<Alertmanager> actual) {
     alertmanager = actual;
+  }
+
+  /** Leaves SQL queries to the caller of the shell. */
+  void offload() {
+    isOffloaded = true;
+  }
+
+  /** Counts samples that PromQL has read or computed toward the step limit. */
+  public void chargeSamples(long samples) {
+    unchargedSamples += samples;
+    meter.add(unchargedSamples / SAMPLES_PER_STEP);
+    unchargedSamples %= SAMPLES_PER_STEP;
+  }
+
+  private PromqlEngine engine() {
+    PromqlOptions.Limits limits =
+        new PromqlOptions.Limits(
+            PromqlOptions.Limits.DEFAULT.points(), MAX_SAMPLES, () -> false, this::chargeSamples);
+    return new PromqlEngine(monitoring.profile().promqlOptions().withLimits(limits));
   }
 
   public Alertmanager alertmanager() {
@@ -71,7 +111,7 @@ public final class Queries {
 
   /** Evaluates an expression over what was scraped until now. */
   Turn evaluate(String expression) {
-    PromqlEngine engine = monitoring.engine();
+    PromqlEngine engine = engine();
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     try {
       Expr parsed = engine.parse(expression);
@@ -107,7 +147,8 @@ public final class Queries {
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
     String text =
         DashboardText.of(
-            monitoring.dashboards().view(name, monitoring.series(), nowMillis),
+            new Dashboards(engine(), monitoring.builtInQueries()::adapt)
+                .view(name, monitoring.series(), nowMillis),
             Dates.iso(nowMillis),
             DashboardText.Ink.NONE);
     String hints =
@@ -167,6 +208,7 @@ public final class Queries {
                       .append(" @[")
                       .append(Dates.iso(series.samples().millisAt(i)))
                       .append("]\n");
+                  requirePrintable(out.length());
                 }
               });
     }
@@ -197,21 +239,36 @@ public final class Queries {
                   .formatted(placeholder.group("column"), placeholder.group("table")));
     }
     List<Table> tables = site.tablesFor(SqlDatabase.bare(question));
-    try (SqlDatabase database =
-        new SqlDatabase(tables, site.nowNanos(), LIMITS, Optional.empty())) {
-      SqlAnswer answer = choice.apply(database.ask(question, List.of()));
-      StringBuilder hints = new StringBuilder();
-      if (answer.isCut()) {
-        hints
-            .append("hint: output truncated to the first ")
-            .append(answer.rows().size())
-            .append(" rows\n");
-      }
-      answer.hints().forEach(hint -> hints.append("hint: ").append(hint).append('\n'));
-      return Turn.done(ShellAnswer.of(text(answer)).withHints(hints.toString()));
-    } catch (SqlQueryException e) {
-      return Turn.fail(1, "ERROR: " + e.getMessage());
+    SqlDatabase database = new SqlDatabase(tables, site.nowNanos(), LIMITS, Optional.empty());
+    Supplier<Supplier<Turn>> work =
+        () -> {
+          try {
+            SqlAnswer answer = database.ask(question, List.of());
+            return () -> charged(database, printed(choice.apply(answer)));
+          } catch (SqlQueryException e) {
+            return () -> charged(database, Turn.fail(1, "ERROR: " + e.getMessage()));
+          }
+        };
+    return isOffloaded ? new Turn.Offload(work) : work.get().get();
+  }
+
+  private Turn charged(SqlDatabase database, Turn turn) {
+    long slowMillis = Math.max(0, database.cpuTime().toMillis() - FREE_QUERY_MILLIS);
+    meter.add(
+        QUERY_STEPS + database.loadedRows() / ROWS_PER_STEP + slowMillis * STEPS_PER_MILLISECOND);
+    return turn;
+  }
+
+  private static Turn printed(SqlAnswer answer) {
+    StringBuilder hints = new StringBuilder();
+    if (answer.isCut()) {
+      hints
+          .append("hint: output truncated to the first ")
+          .append(answer.rows().size())
+          .append(" rows\n");
     }
+    answer.hints().forEach(hint -> hints.append("hint: ").append(hint).append('\n'));
+    return Turn.done(ShellAnswer.of(text(answer)).withHints(hints.toString()));
   }
 
   /** An answer as the MySQL client prints it. */
@@ -219,12 +276,27 @@ public final class Queries {
     if (answer.rows().isEmpty()) {
       return "Empty set\n";
     }
-    return answer.isVertical() ? String.join("\n", vertical(answer)) + "\n" : table(answer);
+    if (!answer.isVertical()) {
+      return table(answer);
+    }
+    requirePrintable((long) nameWidth(answer) * answer.columns().size() * answer.rows().size());
+    return String.join("\n", vertical(answer)) + "\n";
+  }
+
+  /** Stops before a huge text is built: padding repeats the widest cell of a table in every row. */
+  private static void requirePrintable(long characters) {
+    if (characters > 2L * Job.MAX_CHARACTERS) {
+      throw Job.tooMuchOutput();
+    }
+  }
+
+  private static int nameWidth(SqlAnswer answer) {
+    return answer.columns().stream().mapToInt(each -> each.name().length()).max().orElse(0);
   }
 
   /** The lines of an answer in the vertical format of MySQL. */
   public static List<String> vertical(SqlAnswer answer) {
-    int width = answer.columns().stream().mapToInt(each -> each.name().length()).max().orElse(0);
+    int width = nameWidth(answer);
     String stars = "*".repeat(27);
     List<String> lines = new ArrayList<>();
     for (int row = 0; row < answer.rows().size(); row++) {
@@ -251,6 +323,7 @@ public final class Queries {
       widths.add(width);
       rule.append("-".repeat(width + 2)).append('+');
     }
+    requirePrintable((long) rule.length() * answer.rows().size());
     StringBuilder out = new StringBuilder();
     out.append(rule).append("\n|");
     for (int i = 0; i < widths.size(); i++) {
@@ -274,6 +347,6 @@ public final class Queries {
 
   /** A value on one line, whatever is in it. */
   public static String shown(@Nullable Object value) {
-    return value == null ? "NULL" : value.toString().replaceAll("\\p{Cntrl}", " ");
+    return value == null ? "NULL" : CONTROL.matcher(value.toString()).replaceAll(" ");
   }
 }

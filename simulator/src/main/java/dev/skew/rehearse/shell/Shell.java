@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -87,6 +88,17 @@ public final class Shell {
   /** Runs scripts at a human pace: see {@link #beforeTool}. */
   public void pace(Duration pause) {
     beforeTool(call -> pause);
+  }
+
+  /**
+   * Keeps a line from holding a thread that other runs need. SQL queries become {@link
+   * Turn.Offload} turns, and the step limit also ends a line that computes for too long.
+   *
+   * @param threadCpuNanos the CPU time of the calling thread
+   */
+  public void shareThread(LongSupplier threadCpuNanos) {
+    session.queries().offload();
+    session.meter().useClock(threadCpuNanos);
   }
 
   /** Gives {@code amtool} the Alertmanager of the run. */

@@ -163,6 +163,7 @@ final class StateBuiltins {
       } else if (name.equals(operand)) {
         variables.unset(name);
       } else {
+        context.job().spend(variables.get(name).elements().size() / 50);
         variables.put(
             name, variables.get(name).without(Assignments.key(context, name, reference.get(1))));
       }

@@ -66,6 +66,12 @@ public record ToolSpec(
      */
     Map<String, String> variables();
 
+    /**
+     * Counts work toward the step limit of the line. A step is about as much as a simple builtin
+     * does; every call of a tool already costs 25.
+     */
+    default void charge(long steps) {}
+
     /** Runs another tool or builtin, with the host, input and environment of the call. */
     Turn run(Call call);
 

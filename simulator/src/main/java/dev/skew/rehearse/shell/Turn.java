@@ -43,6 +43,24 @@ public sealed interface Turn {
   /** A command from {@link Shell#delegate}, which the caller of {@link Shell#type} answers. */
   record Request(Call call, Function<ShellAnswer, Turn> then) implements Turn {}
 
+  /**
+   * Slow work that does not touch the run, in a shell that {@link Shell#shareThread shares its
+   * thread}.
+   *
+   * @param work may run on any thread, and returns the continuation
+   */
+  record Offload(Supplier<Supplier<Turn>> work) implements Turn {
+
+    /** The same work, followed by another function of its continuation. */
+    Offload continuing(Function<Supplier<Turn>, Turn> next) {
+      return new Offload(
+          () -> {
+            Supplier<Turn> then = work.get();
+            return () -> next.apply(then);
+          });
+    }
+  }
+
   /** Goes on with the answer, once there is one. */
   default Turn andThen(Function<ShellAnswer, Turn> next) {
     if (this instanceof Act act) {
@@ -63,6 +81,9 @@ public sealed interface Turn {
     }
     if (this instanceof Request request) {
       return new Request(request.call(), answer -> request.then().apply(answer).andThen(next));
+    }
+    if (this instanceof Offload offload) {
+      return offload.continuing(then -> then.get().andThen(next));
     }
     return next.apply(((Done) this).answer());
   }

@@ -28,18 +28,21 @@ public final class VirtualFiles {
   static final int MAX_CHARACTERS = 8_000_000;
   static final int MAX_FILES = 1_000;
   private static final int MAX_PATH = 1_024;
+  private static final int ENTRIES_PER_STEP = 20;
 
   private static final List<String> DIRECTORIES =
       List.of("/etc", HOME, "/mnt", "/opt", "/root", "/tmp", "/var/lib", "/var/log", "/var/tmp");
 
   private final ToLongFunction<@Nullable NodeId> dates;
+  private final WorkMeter meter;
   private final List<FileSource> sources = new ArrayList<>();
   private final Map<String, NavigableMap<String, VirtualFile>> written = new HashMap<>();
   private final Set<String> executables = new TreeSet<>();
   private long characters;
   private int count;
 
-  VirtualFiles(ToLongFunction<@Nullable NodeId> dates) {
+  VirtualFiles(ToLongFunction<@Nullable NodeId> dates, WorkMeter meter) {
+    this.meter = meter;
     this.dates = dates;
   }
 
@@ -63,9 +66,10 @@ public final class VirtualFiles {
 
   /** The file or directory at a path. */
   public Optional<VirtualFile> find(Call call, String path) {
+    String absolute = resolve(call, path);
     return path.isEmpty()
         ? Optional.empty()
-        : Optional.ofNullable(all(call.host(), resolve(call, path)).get(resolve(call, path)))
+        : Optional.ofNullable(all(call.host(), absolute).get(absolute))
             .filter(file -> file.isDirectory() || !path.endsWith("/"));
   }
 
@@ -118,16 +122,16 @@ public final class VirtualFiles {
         return handled.get();
       }
     }
-    Optional<VirtualFile> old = find(call, absolute);
-    if (old.isEmpty()) {
+    VirtualFile old = own(call.host()).get(absolute);
+    Optional<VirtualFile> found = old == null ? find(call, absolute) : Optional.of(old);
+    if (found.isEmpty()) {
       checkCreatable(call, path);
-    } else if (old.get().isDirectory()) {
+    } else if (found.get().isDirectory()) {
       throw new FileException("Is a directory");
-    } else if (!own(call.host()).containsKey(absolute)) {
+    } else if (old == null) {
       throw readOnly();
     }
-    String content = isAppend && old.isPresent() ? old.get().content().get() + text : text;
-    store(call, VirtualFile.text(absolute, dates.applyAsLong(call.host()), () -> content));
+    store(call, absolute, text, isAppend);
     return Turn.print("");
   }
 
@@ -146,7 +150,9 @@ public final class VirtualFiles {
       makeDirectory(call, parent(absolute), true);
     }
     checkCreatable(call, absolute);
-    store(call, VirtualFile.directory(absolute, dates.applyAsLong(call.host())));
+    reserve(0, 1);
+    VirtualFile directory = VirtualFile.directory(absolute, dates.applyAsLong(call.host()));
+    own(call.host()).put(absolute, directory.withOwner(call.environment().user()));
   }
 
   /**
@@ -170,9 +176,11 @@ public final class VirtualFiles {
 
   /** Whether a file belongs to a source. */
   boolean isSimulated(Call call, String path) {
-    return sources.stream()
-        .flatMap(source -> source.files(call.host()).stream())
-        .anyMatch(file -> !file.isDirectory() && file.path().equals(resolve(call, path)));
+    String absolute = resolve(call, path);
+    List<VirtualFile> files =
+        sources.stream().flatMap(source -> source.files(call.host()).stream()).toList();
+    meter.add(files.size() / ENTRIES_PER_STEP);
+    return files.stream().anyMatch(file -> !file.isDirectory() && file.path().equals(absolute));
   }
 
   /** Whether a path is a directory, or a file that chmod has made executable. */
@@ -192,24 +200,35 @@ public final class VirtualFiles {
   }
 
   /** Stores a file in a directory that need not exist, and does not ask the sources. */
-  void store(Call call, VirtualFile file) throws FileException {
-    VirtualFile old = own(call.host()).get(file.path());
-    int growth = file.content().get().length() - (old == null ? 0 : old.content().get().length());
-    if (characters + growth > MAX_CHARACTERS || (old == null && count == MAX_FILES)) {
+  void store(Call call, String path, String text, boolean isAppend) throws FileException {
+    VirtualFile old = own(call.host()).get(path);
+    FileText before =
+        old != null && old.content() instanceof FileText kept ? kept : new FileText(meter);
+    reserve(text.length() - (isAppend ? 0 : before.length()), old == null ? 1 : 0);
+    FileText content = isAppend ? before : new FileText(meter);
+    content.append(text);
+    long now = dates.applyAsLong(call.host());
+    own(call.host())
+        .put(
+            path,
+            new VirtualFile(path, false, call.environment().user(), now, content::bytes, content));
+  }
+
+  private void reserve(int moreCharacters, int moreFiles) throws FileException {
+    if (characters + moreCharacters > MAX_CHARACTERS || count + moreFiles > MAX_FILES) {
       throw new FileException(
           "Disk quota exceeded (a session can store %d files and %d MB)"
               .formatted(MAX_FILES, MAX_CHARACTERS / 1_000_000));
     }
-    characters += growth;
-    count += old == null ? 1 : 0;
-    own(call.host()).put(file.path(), file.withOwner(call.environment().user()));
+    characters += moreCharacters;
+    count += moreFiles;
   }
 
   void discard(@Nullable NodeId host, String path) {
     executables.remove(host + ":" + path);
     VirtualFile old = own(host).remove(path);
     if (old != null) {
-      characters -= old.content().get().length();
+      characters -= old.content() instanceof FileText text ? text.length() : 0;
       count--;
     }
   }
@@ -264,6 +283,7 @@ public final class VirtualFiles {
         all.put(above, VirtualFile.directory(above, file.modifiedNanos()));
       }
     }
+    meter.add(all.size() / ENTRIES_PER_STEP);
     return all;
   }
 

@@ -19,6 +19,7 @@ final class Workstation implements ToolSpec.Session {
   private final Map<String, String> variables = new TreeMap<>();
   private final Tool programs;
   private final VirtualFiles files;
+  private final WorkMeter meter = new WorkMeter();
 
   Workstation(
       SiteRecorder site,
@@ -27,17 +28,26 @@ final class Workstation implements ToolSpec.Session {
       LongFunction<AlertHistory> alerts,
       Tool programs) {
     this.hosts = new Hosts(site.premises());
-    this.queries = new Queries(site, monitoring);
+    this.queries = new Queries(site, monitoring, meter);
     this.monitoring = monitoring;
     this.checklists = checklists;
     this.alerts = alerts;
     this.programs = programs;
-    this.files = new VirtualFiles(host -> hosts.premises().dateNanos(host));
+    this.files = new VirtualFiles(host -> hosts.premises().dateNanos(host), meter);
     ToolSpec.toolboxes().forEach(toolbox -> toolbox.files(this).forEach(files::mount));
   }
 
   Checklists checklists() {
     return checklists;
+  }
+
+  WorkMeter meter() {
+    return meter;
+  }
+
+  @Override
+  public void charge(long steps) {
+    meter.add(steps);
   }
 
   @Override

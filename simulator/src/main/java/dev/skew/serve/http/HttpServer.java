@@ -60,6 +60,7 @@ public final class HttpServer {
     DurableJobs jobs = new DurableJobs(system, journal(system));
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
     DrillEndpoints drill = new DrillEndpoints(keeper, runner, blocking);
+    SqlQueue sql = new SqlQueue(blocking);
     Skipper skipper = new Skipper(sandboxes, system);
     CommandRate rate = new CommandRate(settings.limits().commandRate());
     this.endpoints =
@@ -77,14 +78,14 @@ public final class HttpServer {
                 new RuleFileEndpoints(blocking).all(),
                 new TuningEndpoints(sweeps, scenarios, founder, blocking).all(),
                 events.all(),
-                new ObservationEndpoints(sandboxes, settings.limits().queryTime(), blocking).all(),
+                new ObservationEndpoints(sandboxes, settings.limits().queryTime(), sql).all(),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
                 new TimelineEndpoints(sandboxes).all(),
                 new PrometheusEndpoints(sandboxes, settings.limits().queryTime()).all(),
                 new GrafanaDashboardEndpoints(GrafanaDashboards.read(getClass().getClassLoader()))
                     .all(),
                 new RunbookEndpoints(sandboxes).all(),
-                new ShellEndpoints(skipper, drill, new FinalScores(keeper)).all(),
+                new ShellEndpoints(skipper, drill, new FinalScores(keeper), sql).all(),
                 new HistoryEndpoints(sandboxes, founder, runner, version, blocking).all(),
                 new IncidentEndpoints(system, journal(system), founder, blocking).all(),
                 new TeamEndpoints(keeper.team(), scenarios).all(),

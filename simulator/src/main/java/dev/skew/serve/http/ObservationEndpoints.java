@@ -38,7 +38,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -52,20 +51,19 @@ final class ObservationEndpoints {
 
   private final Sandboxes sandboxes;
   private final SqlLimits limits;
-  private final Executor blocking;
+  private final SqlQueue sql;
 
   /**
    * @param queryTime after which a query is given up
-   * @param blocking for questions that take long
    */
-  ObservationEndpoints(Sandboxes sandboxes, Duration queryTime, Executor blocking) {
+  ObservationEndpoints(Sandboxes sandboxes, Duration queryTime, SqlQueue sql) {
     this.sandboxes = sandboxes;
     this.limits =
         new SqlLimits(
             SqlLimits.STANDARD.rows(),
             Math.toIntExact(Math.max(1, queryTime.toSeconds())),
             SqlLimits.STANDARD.memoryMegabytes());
-    this.blocking = blocking;
+    this.sql = sql;
   }
 
   List<Endpoint> all() {
@@ -325,7 +323,7 @@ final class ObservationEndpoints {
               }
               return sandboxes
                   .look(call.id(), world -> new Site(world.tables(), world.dateNanos()))
-                  .thenApplyAsync(site -> ask(site, question), blocking);
+                  .thenCompose(site -> sql.submit(call.id(), () -> ask(site, question)));
             });
   }
 

@@ -30,7 +30,7 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** The on-call shell over HTTP and WebSocket, with what a terminal needs around it. */
-record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores) {
+record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores, SqlQueue sql) {
 
   /** In characters: enough to be told that a shell takes less. */
   private static final long LONGEST_LINE = 100_000;
@@ -171,7 +171,7 @@ record ShellEndpoints(Skipper skipper, DrillEndpoints drill, FinalScores scores)
     String own = call.role() + " " + (name == null ? UUID.randomUUID() : name);
     DrillTools tools =
         new DrillTools(skipper.sandboxes(), drill, call, DrillEndpoints.named(call, who));
-    return new ShellSession(skipper, tools, own, isInteractive);
+    return new ShellSession(skipper, tools, sql, own, isInteractive);
   }
 
   /** Adds the score once a self-paced drill has ended. */

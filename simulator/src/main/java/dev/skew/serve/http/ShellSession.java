@@ -15,6 +15,7 @@ import dev.skew.serve.sandbox.Terminal;
 import dev.skew.serve.sandbox.Wait;
 import dev.skew.serve.sandbox.World;
 import dev.skew.serve.training.Notice;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ final class ShellSession {
   private final Sandboxes sandboxes;
   private final Skipper skipper;
   private final DrillTools tools;
+  private final SqlQueue sql;
   private final Call call;
   private final String name;
   private final boolean isInteractive;
@@ -75,10 +77,12 @@ final class ShellSession {
    * @param name of the session
    * @param isInteractive whether a command that waits is returned in parts
    */
-  ShellSession(Skipper skipper, DrillTools tools, String name, boolean isInteractive) {
+  ShellSession(
+      Skipper skipper, DrillTools tools, SqlQueue sql, String name, boolean isInteractive) {
     this.sandboxes = skipper.sandboxes();
     this.skipper = skipper;
     this.tools = tools;
+    this.sql = sql;
     this.call = tools.call();
     this.name = name;
     this.isInteractive = isInteractive;
@@ -121,7 +125,13 @@ final class ShellSession {
 
   private Terminal terminal(World world) {
     Terminal terminal = world.terminal(name, handling);
-    terminal.setUpOnce(() -> tools.addTo(terminal.shell()));
+    terminal.setUpOnce(
+        () -> {
+          tools.addTo(terminal.shell());
+          terminal
+              .shell()
+              .shareThread(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+        });
     return terminal;
   }
 
@@ -150,6 +160,9 @@ final class ShellSession {
                   sandboxes.<Handling>ask(
                       call.id(), replyTo -> new SandboxProtocol.TickStep(given, replyTo)))
           .thenCompose(kept -> go(world -> tick.then().get()));
+    }
+    if (turn instanceof Turn.Offload offload) {
+      return sql.submit(call.id(), offload.work()).thenCompose(then -> go(world -> then.get()));
     }
     if (turn instanceof Turn.Request request && SandboxAlertmanager.isChange(request)) {
       return changeSilences(request);

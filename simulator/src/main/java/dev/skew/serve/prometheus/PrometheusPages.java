@@ -11,8 +11,7 @@ public final class PrometheusPages implements HttpService {
   private static final String PREFIX = "/api/v1/";
 
   /** A live run waits for the answer, and the shell keeps it in memory. */
-  private static final QueryLimits LIMITS =
-      new QueryLimits(QueryLimits.DEFAULT.points(), 500_000, QueryLimits.DEFAULT.timeout());
+  private static final long MAX_SAMPLES = 500_000;
 
   @Override
   public String name() {
@@ -25,8 +24,14 @@ public final class PrometheusPages implements HttpService {
       return Optional.empty();
     }
     long nowMillis = session.monitoring().millisAt(session.hosts().premises().nowNanos());
+    QueryLimits limits =
+        new QueryLimits(
+            QueryLimits.DEFAULT.points(),
+            MAX_SAMPLES,
+            QueryLimits.DEFAULT.timeout(),
+            session.queries()::chargeSamples);
     ApiAnswer answer =
-        new PrometheusApi(session.monitoring(), ClockMap.absolute(), () -> nowMillis, LIMITS)
+        new PrometheusApi(session.monitoring(), ClockMap.absolute(), () -> nowMillis, limits)
             .answer(
                 request.method(), request.path().substring(PREFIX.length()), request.parameters());
     String body = new String(answer.body(), StandardCharsets.UTF_8);

@@ -110,7 +110,8 @@ final class QueryEndpoints {
             new PromqlOptions.Limits(
                 limits.points(),
                 limits.samples(),
-                () -> System.nanoTime() - begun >= timeoutNanos)));
+                () -> System.nanoTime() - begun >= timeoutNanos,
+                limits.onSamples())));
   }
 
   /**

@@ -58,6 +58,14 @@ class ShellEndpointsTest {
     assertThat(type("etcdtcl member list").get("err").asText()).contains("did you mean etcdctl");
   }
 
+  @Test
+  void aLineContinuesAfterItsQueries() {
+    JsonNode reply = type("sql 'SELECT 6 * 7' | grep -c 42; sql 'SELECT nothing'; echo $?");
+
+    assertThat(reply.get("out").asText()).isEqualTo("1\n1\n");
+    assertThat(reply.get("err").asText()).startsWith("ERROR: 1:");
+  }
+
   /** Leadership moves after a heartbeat or two: the line waits for that. */
   @Test
   void whatChangesTheClusterIsDoneAndAnswered() {

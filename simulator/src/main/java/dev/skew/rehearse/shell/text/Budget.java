@@ -9,7 +9,15 @@ public final class Budget {
   private static final long MAX_STEPS = 5_000_000;
   private static final int CHARACTERS_PER_STEP = 16;
 
+  /** A line of the shell can afford a few commands that use their whole budget. */
+  private static final int STEPS_PER_SHELL_STEP = 200;
+
   private long steps;
+
+  /** The work so far, in the steps of a shell line. */
+  long shellSteps() {
+    return Math.min(steps, MAX_STEPS) / STEPS_PER_SHELL_STEP;
+  }
 
   public void spend(long count) {
     steps += count;

@@ -72,6 +72,7 @@ public final class Invocation {
       // The tools limit nesting themselves, but cannot do so inside their libraries.
       stop(2, "stopped: the program or its input is nested too deeply");
     }
+    session.charge(budget.shellSteps());
     ShellAnswer answer = new ShellAnswer(chunks, exitCode);
     return continuation == null ? flush(0, answer) : new Turn.Output(answer, continuation);
   }
@@ -173,6 +174,7 @@ public final class Invocation {
       }
       String input = hasReadInput ? "" : call.input();
       hasReadInput = true;
+      budget.scan(input.length());
       return Optional.of(input);
     }
     budget.spend(1_000);

@@ -1,0 +1,40 @@
+package dev.skew.rehearse.shell;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** Collects the steps that the tools and files of a session spend, until a job is charged. */
+final class WorkMeter {
+
+  /** Well above what the step limit allows, and below the timeout of a request to a sandbox. */
+  static final Duration MAX_CPU_TIME = Duration.ofSeconds(10);
+
+  private long steps;
+  private LongSupplier threadCpuNanos = () -> 0;
+  private long startNanos;
+
+  void add(long more) {
+    steps += more;
+  }
+
+  /** The steps added since the last call. */
+  long take() {
+    long taken = steps;
+    steps = 0;
+    return taken;
+  }
+
+  /** Also limits CPU time, which covers the work that a tool does not count. */
+  void useClock(LongSupplier clock) {
+    threadCpuNanos = clock;
+  }
+
+  /** Marks the start of a line or the end of a wait, possibly on another thread. */
+  void restartClock() {
+    startNanos = threadCpuNanos.getAsLong();
+  }
+
+  boolean isOvertime() {
+    return threadCpuNanos.getAsLong() - startNanos > MAX_CPU_TIME.toNanos();
+  }
+}
