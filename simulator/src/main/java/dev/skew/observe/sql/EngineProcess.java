@@ -24,6 +24,14 @@ final class EngineProcess {
   /** What the JVM and DuckDB's code take beside the memory of a query. */
   private static final int OVERHEAD_MEGABYTES = 192;
 
+  /**
+   * A late request that has had less CPU time than this is starved by a busy machine. Killing it
+   * would add the cost of a new process, so it gets an extension.
+   */
+  private static final Duration STARVED_CPU_TIME = Duration.ofMillis(500);
+
+  private static final Duration STARVED_EXTENSION = Duration.ofSeconds(30);
+
   private final EngineCommand command;
   private final Process process;
   private final Path directory;
@@ -36,6 +44,7 @@ final class EngineProcess {
   private Duration allowedTime = MAX_IDLE;
   private long allowedMegabytes;
   private Duration lastRequestTime = Duration.ZERO;
+  private Duration cpuTimeBefore = Duration.ZERO;
   private boolean isKilled;
   private @Nullable Kind exceededLimit;
 
@@ -105,6 +114,7 @@ final class EngineProcess {
     isBusy = true;
     sinceNanos = System.nanoTime();
     allowedTime = time;
+    cpuTimeBefore = cpuTime().orElse(Duration.ZERO);
     allowedMegabytes = Math.min(megabytes, queryMegabytes + OVERHEAD_MEGABYTES);
     notifyAll();
   }
@@ -118,6 +128,17 @@ final class EngineProcess {
 
   synchronized Duration lastRequestTime() {
     return lastRequestTime;
+  }
+
+  /** The CPU time since the last request began, or its wall time if the process has ended. */
+  synchronized Duration requestCpuTime() {
+    return cpuTime().map(now -> now.minus(cpuTimeBefore)).orElse(isBusy ? elapsed() : lastRequestTime);
+  }
+
+  private boolean isOverdue() {
+    Duration late = elapsed().minus(allowedTime);
+    return !late.isNegative()
+        && (requestCpuTime().compareTo(STARVED_CPU_TIME) >= 0 || late.compareTo(STARVED_EXTENSION) >= 0);
   }
 
   /** The limit for which the watchdog killed the process, if it did. */
@@ -191,7 +212,7 @@ final class EngineProcess {
   private synchronized void check(long residentMegabytes) {
     if (isBusy && residentMegabytes > allowedMegabytes) {
       kill(Kind.MEMORY);
-    } else if (isBusy && elapsed().compareTo(allowedTime) > 0) {
+    } else if (isBusy && isOverdue()) {
       kill(Kind.TIME);
     }
   }

@@ -102,7 +102,6 @@ final class EngineSession implements AutoCloseable {
   private List<List<@Nullable Object>> statement(
       Request request, String text, List<String> values, long rows) throws EngineException {
     lastStatement = text;
-    Duration cpuBefore = process.cpuTime().orElse(Duration.ZERO);
     try {
       return exchange(
           request,
@@ -113,9 +112,8 @@ final class EngineSession implements AutoCloseable {
             process.requests().writeInt((int) Math.min(rows, Integer.MAX_VALUE));
           });
     } finally {
-      Duration wallTime = process.lastRequestTime();
-      timeLeft = timeLeft.minus(wallTime);
-      cpuTime = cpuTime.plus(process.cpuTime().map(now -> now.minus(cpuBefore)).orElse(wallTime));
+      timeLeft = timeLeft.minus(process.lastRequestTime());
+      cpuTime = cpuTime.plus(process.requestCpuTime());
     }
   }
 
@@ -170,7 +168,7 @@ final class EngineSession implements AutoCloseable {
     process.stop();
     Kind exceeded = process.exceededLimit();
     if (exceeded != null) {
-      return new EngineException(exceeded, "the engine exceeded its limits");
+      return new EngineException(exceeded, exceeded == Kind.TIME ? "no response" : "out of memory");
     }
     String output = process.errorOutput();
     return OUT_OF_MEMORY.matcher(output).find()
