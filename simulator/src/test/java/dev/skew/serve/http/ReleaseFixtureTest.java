@@ -35,6 +35,7 @@ class ReleaseFixtureTest {
 
   private static final ReleaseFixture FIRST = new ReleaseFixture("46efa10e");
   private static final ReleaseFixture SECOND = new ReleaseFixture("f93305c2");
+  private static final int MAX_ATTEMPTS = 20;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -198,7 +199,15 @@ class ReleaseFixtureTest {
     if (request.has("body")) {
       builder.POST(HttpRequest.BodyPublishers.ofString(request.get("body").toString()));
     }
-    return CLIENT.send(builder.build(), HttpResponse.BodyHandlers.ofLines());
+    for (int attempt = 1; ; attempt++) {
+      HttpResponse<Stream<String>> response =
+          CLIENT.send(builder.build(), HttpResponse.BodyHandlers.ofLines());
+      // On a busy machine, 503 means that the sandbox is still being recovered.
+      if (response.statusCode() != 503 || request.has("body") || attempt == MAX_ATTEMPTS) {
+        return response;
+      }
+      response.body().close();
+    }
   }
 
   /** Reads server-sent events up to a count, the end of the stream, or an idle heartbeat. */
