@@ -9,8 +9,10 @@ else
   replica=$(mysql -h $NODE -Nse 'SHOW REPLICAS' | awk 'NR == 1 {print $2}')
   mysql -h $NODE -e 'SELECT @@binlog_expire_logs_seconds'
   retention=$(mysql -h $replica -Nse 'SELECT @@binlog_expire_logs_seconds')
-  mysql -h $NODE -e "SET GLOBAL binlog_expire_logs_seconds = $retention; PURGE BINARY LOGS BEFORE NOW() - INTERVAL $retention SECOND"
+  # PURGE needs some space itself, and removes the deleted file from the index.
+  ssh $NODE sudo rm $(echo "$files" | grep -o '/.*binlog\.[0-9].*' | sort | head -1)
+  mysql -h $NODE -e "PURGE BINARY LOGS BEFORE NOW() - INTERVAL $retention SECOND; SET PERSIST binlog_expire_logs_seconds = $retention"
 fi
 
 ssh $NODE df -h /var/lib/mysql
-while promql 'mysql_global_status_innodb_os_log_pending_fsyncs > 0' | grep $NODE; do :; done
+while mysql -h $NODE -Nse "SELECT id FROM information_schema.processlist WHERE state LIKE '%commit' AND time > 1" | grep -m1 .; do sleep 1; done

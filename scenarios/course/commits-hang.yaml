@@ -46,14 +46,15 @@ drill:
   pages: [HostDiskFull, MysqlCommitsStalled, RequestsUnanswered, MysqlUnreachable]
   debrief: >
     On a full disk MySQL stays up and its commits wait. It tries again once a minute, so writes
-    resume a little after the repair. Never delete binary logs with `rm`: the server keeps an index
-    of them, and the replicas may still need them.
+    resume a little after the repair. `PURGE BINARY LOGS` must write a file too, so it hangs until
+    something else is deleted.
   causes:
     - name: retention
       debrief: >
         `binlog_expire_logs_seconds` had been set to 0 on the primary, so its binary logs never
-        expired. `PURGE BINARY LOGS` freed the space, but the disk would have filled again without
-        the retention that the replicas still had.
+        expired. Deleting the oldest log, which the replicas had read, made room for
+        `PURGE BINARY LOGS` to free the rest. The disk would have filled again without the
+        retention that the replicas still had.
     - name: archive
       debrief: >
         A backup archive in the data directory filled the disk of the primary. `du` showed that the

@@ -10,21 +10,29 @@ if ssh $old uptime; then
 else
   primary=$(seq 0 2 | sed 's/^/mysql-/' | grep -v $old | head -1)
   other=$(seq 0 2 | sed 's/^/mysql-/' | grep -v $old | tail -1)
+  for n in $primary $other; do
+    received=$(mysql -h $n -Nse 'SELECT received_transaction_set FROM performance_schema.replication_connection_status')
+    mysql -h $n -Nse "START REPLICA SQL_THREAD; SELECT WAIT_FOR_EXECUTED_GTID_SET('$received', 60)"
+  done
   executed=$(mysql -h $other -Nse 'SELECT @@gtid_executed')
   if [ "$(mysql -h $primary -Nse "SELECT GTID_SUBSET('$executed', @@gtid_executed)")" = 0 ]; then
     behind=$primary primary=$other other=$behind
   fi
-  follow="CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$primary', SOURCE_AUTO_POSITION = 1; START REPLICA"
-  mysql -h $primary -e 'STOP REPLICA; RESET REPLICA ALL; SET GLOBAL read_only = OFF'
+  follow="CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$primary', SOURCE_USER = 'repl', SOURCE_PASSWORD = 'secret', SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1; START REPLICA"
+  mysql -h $primary -e 'STOP REPLICA; RESET REPLICA ALL; SET PERSIST super_read_only = OFF, read_only = OFF'
   mysql -h $other -e "STOP REPLICA; $follow"
+  mysql -h $primary -e 'DELETE FROM heartbeat.heartbeat WHERE server_id <> @@server_id'
 
   ssh mysql-3 sudo systemctl start mysql
-  mysql -h mysql-3 -e "STOP REPLICA; SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$primary:3306'"
-  mysql -h mysql-3 -e "CLONE INSTANCE FROM 'repl'@'$primary':3306 IDENTIFIED BY 'secret'"
+  mysql -h mysql-3 -e 'STOP REPLICA; SET PERSIST read_only = ON, super_read_only = ON'
+  mysql -h mysql-3 -e "SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$primary:3306'"
+  mysql -h mysql-3 -e "CLONE INSTANCE FROM 'repl'@'$primary':3306 IDENTIFIED BY 'secret'" &&
+    until mysql -h mysql-3 -Nse 'SELECT state FROM performance_schema.clone_status' | grep Completed; do sleep 1; done
   mysql -h mysql-3 -e "$follow"
   replicas="$other mysql-3"
 fi
 
+# The lag can read 0 while the receiver is not running.
 for replica in $replicas; do
-  until mysql -h $replica -e 'SHOW REPLICA STATUS\G' | grep 'Seconds_Behind_Source: 0'; do :; done
+  until [ $(mysql -h $replica -e 'SHOW REPLICA STATUS\G' | grep -cE '_Running: Yes|Behind_Source: 0') = 3 ]; do sleep 1; done
 done

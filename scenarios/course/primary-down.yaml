@@ -43,7 +43,9 @@ drill:
   debrief: >
     The replicas page, but their source is the problem. Check the host before you fail over. With
     asynchronous replication, a failover gives up the transactions that no replica has received,
-    while a restart of the process keeps them all.
+    while a restart of the process keeps them all. Promote with `SET PERSIST`, or the next restart
+    makes the new primary read-only again. A clone of a primary needs the replication user, and the
+    old primary's heartbeat row must be deleted.
   causes:
     - name: machine
       debrief: >

@@ -60,4 +60,5 @@ drill:
         A job paused the receiver for 30 seconds while another purged the binary logs of the
         primary. The transactions that the replica needed were gone, which is error 1236. No restart
         brings them back. The replica needed a new copy of the data, with `CLONE INSTANCE`, or a
-        source that still had them, such as the other replica.
+        source that still had them, such as the other replica. A copy of the primary has no
+        replication user, so `CHANGE REPLICATION SOURCE TO` had to name it again.

@@ -8,4 +8,4 @@ else
   escalate datacenter --node $NODE --evidence "iostat: $disk"
 fi
 
-until mysql -h $NODE -e 'SHOW REPLICA STATUS\G' | grep 'Seconds_Behind_Source: 0'; do :; done
+until mysql -h $NODE -e 'SHOW REPLICA STATUS\G' | grep 'Seconds_Behind_Source: 0'; do sleep 1; done

@@ -57,7 +57,7 @@ groups:
     labels: {severity: page, team: data-platform}
     annotations:
       summary: "{{ $labels.instance }} has stopped replicating"
-      remedy: scale read replicas
+      remedy: read the last error in SHOW REPLICA STATUS; then start the replica or re-seed it
 
 - name: fork
   interval: 15s

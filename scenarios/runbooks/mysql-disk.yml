@@ -15,8 +15,12 @@ steps:
   done: { typed: binlog_expire_logs_seconds }
 - do: Restore the retention and purge what is older
   if: binary logs
-  why: A replica that still needs a purged log stops with error 1236, so check their lag first.
-  run: mysql -h $NODE -e "SET GLOBAL binlog_expire_logs_seconds = $KEEP; PURGE BINARY LOGS BEFORE NOW() - INTERVAL $KEEP SECOND"
+  why: >-
+    PURGE itself hangs on a full disk, so delete the oldest log by hand first, but never the newest. A
+    replica that still needs a deleted log stops with error 1236, so check their lag.
+  run: |
+    ssh $NODE sudo rm $OLDEST
+    mysql -h $NODE -e "PURGE BINARY LOGS BEFORE NOW() - INTERVAL $KEEP SECOND; SET PERSIST binlog_expire_logs_seconds = $KEEP"
   done: { did: chaos mysql purge-binlogs }
 - do: Delete the file, if it does not belong to MySQL
   if: another file
@@ -24,5 +28,5 @@ steps:
   done: { did: chaos host free-disk }
 - do: Verify that commits resume
   why: MySQL retries them once a minute.
-  run: promql 'rate(mysql_global_status_innodb_os_log_fsyncs[1m])'
-  done: { promql: 'max(mysql_global_status_innodb_os_log_pending_fsyncs) == 0 and min(mysql_up) == 1' }
+  run: alerts
+  done: { resolved: MysqlCommitsStalled }

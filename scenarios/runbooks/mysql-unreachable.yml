@@ -5,6 +5,7 @@ contact: Data Platform
 escalation: "@data-oncall"
 steps:
 - do: Connect as an administrator and count the connections of each user
+  why: Try again after error 1040. If the application has most, they probably wait; follow lock-waits.
   run: mysql -h $NODE -e 'SELECT user, count(*) FROM information_schema.processlist GROUP BY user'
   done: { typed: processlist }
   choose: [one user has most, no answer]
@@ -15,7 +16,10 @@ steps:
   done: { did: chaos mysql lock-account }
 - do: Kill its connections
   if: one user has most
-  run: mysql -h $NODE -Nse "SELECT id FROM information_schema.processlist WHERE user = '$ACCOUNT'" | sed 's/.*/KILL &;/' | mysql -h $NODE
+  why: Only one connection is reserved for administrators, so two clients in a pipeline do not work.
+  run: |
+    mysql -h $NODE -Nse "SELECT id FROM information_schema.processlist WHERE user = '$ACCOUNT'" | sed 's/.*/KILL &;/' > /tmp/kill.sql
+    mysql -h $NODE < /tmp/kill.sql
   done: { did: chaos mysql kill }
 - do: Check the state of the process
   if: no answer

@@ -11,11 +11,13 @@ steps:
   choose: [no error, error 1236 or 1062]
 - do: Clone the primary
   if: error 1236 or 1062
-  why: The primary has purged what the replica needs, or their data differs. A restart changes neither.
+  why: The primary has purged what the replica needs, or their data differs. Skipping the transaction leaves it different.
   run: |
-    mysql -h $NODE -e "STOP REPLICA; SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$PRIMARY:3306'"
-    mysql -h $NODE -e "CLONE INSTANCE FROM 'repl'@'$PRIMARY':3306 IDENTIFIED BY 'secret'"
-    mysql -h $NODE -e "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$PRIMARY'"
+    mysql -h $NODE -e 'STOP REPLICA; SET PERSIST read_only = ON, super_read_only = ON'
+    mysql -h $NODE -e "SET GLOBAL super_read_only = OFF, clone_valid_donor_list = '$PRIMARY:3306'"
+    mysql -h $NODE -e "CLONE INSTANCE FROM 'repl'@'$PRIMARY':3306 IDENTIFIED BY 'secret'" &&
+      until mysql -h $NODE -Nse 'SELECT state FROM performance_schema.clone_status' | grep Completed; do sleep 1; done
+    mysql -h $NODE -e "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '$PRIMARY', SOURCE_USER = 'repl', SOURCE_PASSWORD = 'secret', SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1"
   done: { did: chaos mysql clone }
 - do: Start the threads
   run: mysql -h $NODE -e 'START REPLICA'
@@ -23,3 +25,12 @@ steps:
 - do: Verify that the alert has resolved
   run: alerts
   done: { resolved: ReplicationStopped }
+- do: List the transactions that only this replica has
+  why: A write on a replica can stop it again later, and reaches the other servers if it is promoted.
+  run: |
+    executed=$(mysql -h $NODE -Nse 'SELECT @@gtid_executed')
+    mysql -h $PRIMARY -Nse "SELECT GTID_SUBTRACT('$executed', @@gtid_executed)"
+  done: { typed: gtid_subtract }
+  choose: [none, errant transactions]
+- do: Find out who wrote them, then clone the primary as in steps 2 and 3
+  if: errant transactions

@@ -64,7 +64,7 @@ tests:
     alertname: ReplicationStopped
     exp_alerts:
     - exp_labels: {job: mysql, instance: r-1, severity: page, team: data-platform}
-      exp_annotations: {summary: r-1 has stopped replicating, remedy: scale read replicas}
+      exp_annotations: {summary: r-1 has stopped replicating, remedy: read the last error in SHOW REPLICA STATUS; then start the replica or re-seed it}
 
 - name: the same with the metric names of MySQL 8.4
   interval: 15s
@@ -85,7 +85,7 @@ tests:
     alertname: ReplicationStopped
     exp_alerts:
     - exp_labels: {job: mysql, instance: r-1, severity: page, team: data-platform}
-      exp_annotations: {summary: r-1 has stopped replicating, remedy: scale read replicas}
+      exp_annotations: {summary: r-1 has stopped replicating, remedy: read the last error in SHOW REPLICA STATUS; then start the replica or re-seed it}
 
 - name: two hundred conflicts per second
   interval: 15s

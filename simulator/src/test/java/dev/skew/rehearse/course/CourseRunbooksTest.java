@@ -37,7 +37,10 @@ class CourseRunbooksTest {
   private static final String SIDES =
       "KEEP=etcd-0 OTHER=etcd-3 MINORITY='etcd-3 etcd-4' PREFIX=east-";
   private static final String BLOCKER =
-      "NODE=mysql-0; ID=$(mysql -h $NODE -Nse 'SELECT blocking_pid FROM sys.innodb_lock_waits' | head -1)";
+      "NODE=mysql-0; ID=$(mysql -h $NODE -Nse 'SELECT blocking_pid FROM sys.innodb_lock_waits WHERE blocking_query IS NULL LIMIT 1')";
+
+  private static final String OLDEST =
+      "OLDEST=/var/lib/mysql/$(ssh $NODE sudo ls /var/lib/mysql | grep -m1 binlog.0)";
 
   private static final String CLOCKS = "SOURCE=ntp-a OTHER=ntp-b HOSTS='etcd-0 etcd-1 etcd-2'";
 
@@ -106,15 +109,15 @@ class CourseRunbooksTest {
           new Walk("all-clocks-wrong", "wrong-source", CLOCKS, "they differ"),
           new Walk("all-clocks-wrong", "stepped", CLOCKS),
           new Walk("bad-night", "firewall", REPAIRS),
-          new Walk("statements-wait", "primary", BLOCKER),
+          new Walk("statements-wait", "primary", BLOCKER, "row lock"),
           new Walk("stale-reads", "delay", "", "delay"),
           new Walk("stale-reads", "disk", "", "no delay"),
-          new Walk("replication-stopped", "applier", ""),
+          new Walk("replication-stopped", "applier", "PRIMARY=mysql-0"),
           new Walk("replication-stopped", "purged", "PRIMARY=mysql-0", "error 1236 or 1062"),
           new Walk(
               "mysql-unreachable", "leak", "PRIMARY=mysql-0 ACCOUNT=reports", "one user has most"),
           new Walk("mysql-unreachable", "frozen", "", "no answer"),
-          new Walk("commits-hang", "retention", "OTHER=mysql-1 KEEP=20", "binary logs"),
+          new Walk("commits-hang", "retention", OLDEST + " OTHER=mysql-1 KEEP=20", "binary logs"),
           new Walk("commits-hang", "archive", "FILE=/var/lib/mysql/backup.tar", "another file"),
           new Walk("primary-down", "process", "OLD=mysql-2", "host alive"),
           new Walk(
