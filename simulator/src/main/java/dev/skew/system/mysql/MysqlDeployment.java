@@ -16,6 +16,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.check.CheckOptions;
+import dev.skew.world.host.Filesystem;
 import dev.skew.world.host.HostSpec;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.node.ServerSoftware;
@@ -88,8 +89,18 @@ final class MysqlDeployment extends Deployment {
             settings(replication),
             cluster.clocks().of(id),
             cluster.seed().fork("mysql", id.name()).random());
-    return new MysqlSoftware(
-        image -> cluster.newDisk(id, image), first, config, cluster.queue()::nowNanos);
+    MysqlSoftware software =
+        new MysqlSoftware(
+            image -> cluster.newDisk(id, image), first, config, cluster.queue()::nowNanos);
+    if (host.enforceLimits() && !replication.server().legacyProtocol()) {
+      software.limitLogTo(() -> availableBytes(id));
+    }
+    return software;
+  }
+
+  private long availableBytes(NodeId node) {
+    List<Filesystem> all = cluster.operatingSystem(node).storage().filesystems();
+    return all.get(all.size() - 1).availableBytes();
   }
 
   private static ReplicaSettings settings(ReplicationSettings scenario) {
@@ -177,9 +188,7 @@ final class MysqlDeployment extends Deployment {
   public void compact() {
     if (servers.isCompactionDue()) {
       servers.compact(
-          members().stream()
-              .map(member -> software(member).node())
-              .toList(),
+          members().stream().map(member -> software(member).node()).toList(),
           cluster.scenario().machinery().retention().replicatedTransactions());
     }
   }

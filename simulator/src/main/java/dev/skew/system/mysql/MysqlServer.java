@@ -37,6 +37,7 @@ final class MysqlServer implements NodeProcess {
   private final NodeContext context;
   private final MysqlNode node;
   private final WalDisk<Long> disk;
+  private final LogSpace space;
 
   /** The latest request of each replica, and those that are about to be answered again. */
   private final Map<NodeId, DumpAttempt> attempts = new HashMap<>(); // never iterated
@@ -53,6 +54,7 @@ final class MysqlServer implements NodeProcess {
       NodeContext context,
       MysqlNode node,
       WalDisk<Long> disk,
+      LogSpace space,
       ServerConfig config,
       long leakIntervalNanos) {
     this.config = config;
@@ -60,6 +62,7 @@ final class MysqlServer implements NodeProcess {
     this.context = context;
     this.node = node;
     this.disk = disk;
+    this.space = space;
   }
 
   /** What the server holds, as those see it who see everything. */
@@ -134,6 +137,7 @@ final class MysqlServer implements NodeProcess {
   @Override
   public void onDisk(Object token) {
     if (token instanceof Long index) {
+      space.onSynced(index);
       step(new ReplicaInput.Persisted(index));
     }
   }
@@ -179,7 +183,9 @@ final class MysqlServer implements NodeProcess {
       context.send(respond.client(), Channel.CLIENT_REPLY, respond.response());
     } else if (effect instanceof ReplicaEffect.Append append) {
       Long index = append.index();
-      if (!disk.write(index, append.bytes(), context.disk(), index)) {
+      if (space.hasRoom() && disk.write(index, append.bytes(), context.disk(), index)) {
+        space.onWritten(index, append.bytes());
+      } else {
         step(new ReplicaInput.DiskFull(index));
       }
     } else if (effect instanceof ReplicaEffect.SetTimer timer) {

@@ -20,6 +20,7 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
   private final LongSupplier nowNanos;
   private final ConfigFile options;
   private @Nullable MysqlNode current;
+  private LongSupplier availableBytes = () -> Long.MAX_VALUE;
   private long lastDurable;
   private long leakIntervalNanos;
 
@@ -54,7 +55,8 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
     MysqlNode node = former == null ? first : former.afterCrash(lastDurable);
     current = node;
     node.configure(OptionFile.variables(options.text()));
-    return new MysqlServer(context, node, disk, config, leakIntervalNanos);
+    return new MysqlServer(
+        context, node, disk, new LogSpace(availableBytes), config, leakIntervalNanos);
   }
 
   @Override
@@ -69,6 +71,11 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
   /** Whether the server would be read-only if it started now. */
   boolean restartsReadOnly() {
     return node().view(nowNanos.getAsLong()).restartsReadOnly(OptionFile.variables(options.text()));
+  }
+
+  /** Makes the binary log stop when this many bytes, those free on its filesystem, are used. */
+  void limitLogTo(LongSupplier freeBytes) {
+    availableBytes = freeBytes;
   }
 
   /** Records a leaking client, which connects again after a restart; 0 for none. */

@@ -54,6 +54,9 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
   private final Map<NodeId, Integer> executedUpTo = new HashMap<>(); // never iterated
   private NodeId primary;
 
+  /** What each replica has skipped, and would lose if it were promoted. */
+  private final Map<NodeId, List<Gtid>> skipped = new HashMap<>(); // never iterated
+
   /** The servers whose source an administrator has removed, as in a manual failover. */
   private final Set<NodeId> detached = new HashSet<>(); // never iterated
 
@@ -247,10 +250,7 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
       number(committed.gtid());
       commits.add(new Commit(committed.gtid(), atNanos));
     } else if (event instanceof ReplicaEvent.AdminCommitted committed) {
-      otherCommits++;
-      if (committed.gtid().server().equals(committed.node().name())) {
-        number(committed.gtid());
-      }
+      onAdminCommit(committed.node(), committed.gtid());
     } else if (event instanceof ReplicaEvent.DataEdited) {
       isEdited = true;
     } else if (event instanceof ReplicaEvent.Promoted promoted) {
@@ -272,6 +272,19 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
       }
     } else if (event instanceof ReplicaEvent.Rebuilt rebuilt) {
       executedUpTo.remove(rebuilt.node());
+      skipped.remove(rebuilt.node());
+    }
+  }
+
+  /** An empty transaction on the primary takes the GTID of a commit, but does not restore it. */
+  private void onAdminCommit(NodeId node, Gtid gtid) {
+    otherCommits++;
+    if (gtid.server().equals(node.name())) {
+      number(gtid);
+    } else if (node.equals(primary)) {
+      supersede(gtid);
+    } else {
+      skipped.computeIfAbsent(node, absent -> new ArrayList<>()).add(gtid);
     }
   }
 
@@ -330,6 +343,8 @@ final class ReplicationObservation implements StoreView, HealthCheck, TraceListe
   private void primaryIs(NodeId node) {
     primary = node;
     executedUpTo.clear();
+    skipped.getOrDefault(node, List.of()).forEach(this::supersede);
+    skipped.remove(node);
   }
 
   /** A replica that takes writes is a replica all the same. */

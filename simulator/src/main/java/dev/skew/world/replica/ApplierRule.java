@@ -319,14 +319,14 @@ final class ApplierRule {
    * rpl_replica.cc reckons it: whole seconds from the timestamp of the event that is executed to
    * this clock, less the difference of the clocks when the connection began. NULL while the applier
    * stands, or has nothing to do and no receiver is connected; 0 when it has nothing to do and one
-   * is, even if nothing has come for a minute.
+   * is, even if nothing has come for a minute. A channel that has never connected also reads 0.
    */
   @Nullable Long secondsBehindSource(IoState io, long wallNanos) {
     if (!running) {
       return null;
     }
     if (isDrained()) {
-      return io == IoState.YES ? 0L : null;
+      return io == IoState.YES || state.isChannelNew ? 0L : null;
     }
     long nowSeconds = Math.floorDiv(wallNanos, SimTime.SECOND);
     return Math.max(0, nowSeconds - lastSourceSeconds - clockDifferenceSeconds);

@@ -36,9 +36,13 @@ final class LockRule {
     this.connections = context.connections;
   }
 
+  /** An open transaction that has only read is continued, and any other ends first. */
   void begin(double ratio) {
-    end(false);
-    Connection connection = connections.connect(Account.BATCH, Account.BATCH.externalHost());
+    if (holder != null && rowRatio > 0) {
+      end(false);
+    }
+    Connection connection =
+        holder == null ? connections.connect(Account.BATCH, Account.BATCH.externalHost()) : holder;
     if (connection == null) {
       context.note(new ReplicaEvent.TransactionEnded(context.self, false));
       return;

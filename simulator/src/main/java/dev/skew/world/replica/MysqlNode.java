@@ -320,7 +320,10 @@ public final class MysqlNode {
       case HEARTBEAT -> dumps.onHeartbeat();
       case RETRY -> receiver.onRetry(timer.number());
       case SILENCE -> receiver.onSilence(timer.number());
-      case APPLY -> applier.onTimer(timer.number());
+      case APPLY -> {
+        applier.onTimer(timer.number());
+        takeover.proceed(); // a skipped transaction empties the relay log without a commit
+      }
       case TAKEOVER -> takeover.onTimeout(timer.number());
       case HANDOVER -> demotion.onTimer(timer.number());
       case DISK_FULL -> commits.onRetry(timer.number());

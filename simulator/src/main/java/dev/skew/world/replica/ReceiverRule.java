@@ -131,6 +131,7 @@ final class ReceiverRule {
     }
     io = IoState.YES;
     messages = 0;
+    state.isChannelNew = false;
     failedAttempts = 0;
     lastError = SqlError.NONE;
     isRetrying = false;

@@ -60,6 +60,9 @@ final class ServerState {
   /** Where the receiver resumes in the source's log; null if it is found by GTID. */
   @Nullable LogPosition position;
 
+  /** Whether a statement has created the channel, and it has never reached its source. */
+  boolean isChannelNew;
+
   private final ReplicaSettings settings;
   private @Nullable NodeId source;
 
@@ -97,6 +100,7 @@ final class ServerState {
     source = now;
     channel = SourceChannel.complete(settings);
     position = null;
+    isChannelNew = false;
   }
 
   /** {@code RESET REPLICA ALL} also removes the credentials and auto-position. */

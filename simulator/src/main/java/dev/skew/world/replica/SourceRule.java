@@ -35,6 +35,7 @@ record SourceRule(
       discard();
     }
     state.channel = change.channel();
+    state.isChannelNew |= former == null && !context.settings.server().legacyProtocol();
     if (change.source() != null) {
       state.sourceIs(source);
       state.member = true;

@@ -1,6 +1,6 @@
 /**
- * Asynchronous replication of one primary to read replicas, as MySQL 8.0 does it: a binary log, a
- * receiver and an applier thread, global transaction identifiers.
+ * Asynchronous and semisynchronous replication of one primary, as MySQL 8.0 does it: a binary log,
+ * a receiver and an applier thread, global transaction identifiers.
  *
  * <p>{@link dev.skew.world.replica.MysqlNode} is one server, whichever part it plays: inputs go in,
  * effects come out, one file for each rule. {@link dev.skew.world.replica.ReplicaSettings} says how

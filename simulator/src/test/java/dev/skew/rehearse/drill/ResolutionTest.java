@@ -114,13 +114,12 @@ class ResolutionTest {
     String scenario = at30s(MYSQL, "chaos node crash --kind kill --nodes mysql-0");
     String script =
         """
-        35s chaos replication stop --nodes mysql-1,mysql-2
-        36s chaos mysql reset-replica --all --nodes mysql-1
-        37s chaos mysql set-global --variable read_only --value 0 --nodes mysql-1
+        35s mysql -h mysql-1 -e 'STOP REPLICA; RESET REPLICA ALL; SET GLOBAL read_only = OFF'
+        36s mysql -h mysql-2 -e "STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_HOST = 'mysql-1'; START REPLICA"
         38s chaos unit start --nodes mysql-0
-        50s chaos mysql set-global --variable super_read_only --value 1 --nodes mysql-0
-        51s chaos mysql change-source --source mysql-1 --user repl --password set --public-key on --auto-position on --nodes mysql-0,mysql-2
-        52s chaos replication start --nodes mysql-0,mysql-2
+        50s mysql -h mysql-0 -e 'SET GLOBAL super_read_only = ON'
+        51s chaos mysql change-source --source mysql-1 --user repl --password set --auto-position on --nodes mysql-0
+        52s mysql -h mysql-0 -e 'START REPLICA'
         """;
 
     assertThat(outcome(after(2, scenario, script)).remaining())

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What replicas and clients see of a primary that is killed, frozen or cut off. */
+/** What replicas and clients see of a primary that is killed, frozen, full or cut off. */
 class PrimaryOutageTest {
 
   private static final String SERVERS =
@@ -50,12 +50,26 @@ class PrimaryOutageTest {
     assertThat(run.sum("mysql_global_status_connection_errors_total", 100)).isZero();
   }
 
+  @Test
+  void theLogStopsAtTheWriteThatFillsTheFilesystem() {
+    ScrapedScenario run =
+        ScrapedScenario.of(
+            SERVERS.replace("start: 1s", "keys: { count: 1 }, requests: { valueSize: 1MiB }")
+                + "hosts: { byNode: { mysql-0: { dataDisk: 210MiB } } }");
+
+    // The replica has the same transactions. The fixed files take 188 MiB.
+    assertThat(run.sum("max(mysql_binlog_size_bytes) / 2^20", 90)).isBetween(5.0, 23.0);
+  }
+
   @ParameterizedTest
   @CsvSource({"true, false", "false, true"})
   void acknowledgedWritesSurviveAFailoverOnlyWithSemiSync(boolean isSemiSync, boolean areLost) {
     Report report =
         play(
-            SERVERS.replace("100s", "20s") + "replication: { server: { semiSync: " + isSemiSync + " } }",
+            SERVERS.replace("100s", "20s")
+                + "replication: { server: { semiSync: "
+                + isSemiSync
+                + " } }",
             at(5, "chaos network partition --nodes mysql-0 --peers mysql-1"),
             at(10, "chaos node crash --nodes mysql-0"),
             at(11, "chaos replication promote --node mysql-1 --force"));

@@ -26,7 +26,7 @@ class RandomCommandsTest {
         retention: 20s
         fileSize: 4KiB
         connectRetry: 2s
-        server: { maxConnections: 20, lockWaitTimeout: 3s, connectionLifetime: 5s }
+        server: { maxConnections: 20, lockWaitTimeout: 3s, connectionLifetime: 5s, semiSync: true, semiSyncTimeout: 2s }
       workloads:
         - name: rows
           target: replicas
@@ -47,6 +47,13 @@ class RandomCommandsTest {
           "mysql kill --user repl",
           "mysql kill --user batch",
           "mysql kill --id 7",
+          "mysql metadata-lock --duration 6s",
+          "mysql alter-table --lock-wait-timeout 2s",
+          "mysql errant-write --no-binlog",
+          "mysql write --op replace --key stray",
+          "mysql delete-heartbeat --server-id 1",
+          "mysql commit-empty --gtid mysql-0:150",
+          "mysql set-global --variable rpl_semi_sync_source_enabled --value 1",
           "mysql flush-binlogs",
           "mysql purge-binlogs",
           "node crash --duration 1s",
@@ -76,6 +83,6 @@ class RandomCommandsTest {
     assertThat(run.sum("mysql_global_status_innodb_row_lock_current_waits", 100)).isZero();
     assertThat(run.series("mysql_info_schema_processlist_processes_by_user", 100))
         .map(series -> series.get("mysql_user"))
-        .isSubsetOf("repl", "system user");
+        .isSubsetOf("repl", "system user", "event_scheduler");
   }
 }

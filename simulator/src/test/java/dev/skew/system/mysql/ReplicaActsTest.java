@@ -232,7 +232,9 @@ class ReplicaActsTest {
             at(12, "chaos replication promote --node mysql-1 --force"),
             at(22, "chaos replication read-only --nodes mysql-0,mysql-1"),
             at(24, "chaos replication read-only --off --nodes mysql-0"),
-            at(26, "chaos replication follow --nodes mysql-1,mysql-2 --source mysql-0"));
+            // The heartbeats of the promoted server are errant transactions now.
+            at(26, "chaos replication follow --force --nodes mysql-1,mysql-2 --source mysql-0"),
+            at(27, "chaos replication rebuild --nodes mysql-1,mysql-2"));
 
     assertThat(measured(report, "transactions-lost")).isZero();
     assertThat(measured(report, "diverged-replicas")).isZero();

@@ -19,6 +19,7 @@ import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.node.NodeActor;
 import dev.skew.world.replica.ReplicaOrder;
+import dev.skew.world.replica.ServerOrder;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
@@ -214,7 +215,7 @@ class ReplicationFaultTest {
       orders.add("throttle " + node + " " + Quantities.duration(Duration.ofNanos(delay.nanos())));
     } else if (delivery.message() instanceof ReplicaOrder.UsualDelay) {
       orders.add("throttle " + node + " as usual");
-    } else {
+    } else if (!(delivery.message() instanceof ServerOrder.WriteHeartbeat)) {
       orders.add(delivery.message() + " " + node);
     }
   }

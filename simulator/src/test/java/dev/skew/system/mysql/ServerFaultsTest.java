@@ -66,6 +66,40 @@ class ServerFaultsTest {
   }
 
   @Test
+  void aMetadataLockEndsWhenAlterTableIsKilledAndCanBeInjectedAgain() {
+    String lock = "chaos mysql metadata-lock --nodes mysql-0";
+    Report report =
+        play(
+            SERVERS.substring(0, SERVERS.indexOf("workloads:")),
+            at(5, lock),
+            at(6, "chaos mysql kill --id 15 --nodes mysql-0"),
+            at(7, lock),
+            at(9, "chaos clear"));
+
+    assertThat(texts(report))
+        .containsSubsequence(
+            "mysql-0: ALTER TABLE failed with error 1317", "mysql-0: ALTER TABLE completed");
+  }
+
+  @Test
+  void anEmptyTransactionDoesNotHideALostWrite() {
+    String failover =
+        SERVERS
+            + "timeline:\n"
+            + entry(2, "chaos replication stop --thread io --nodes mysql-1")
+            + entry(8, "chaos node crash --nodes mysql-0")
+            + entry(9, "chaos replication promote --force --node mysql-1")
+            + "replication: { server: { heartbeatInterval: 0s } }";
+
+    Report report =
+        play(failover, at(10, "chaos mysql commit-empty --gtid mysql-0:15 --nodes mysql-1"));
+
+    assertThat(measured(report, "transactions-lost"))
+        .isGreaterThan(15)
+        .isEqualTo(measured(play(failover), "transactions-lost"));
+  }
+
+  @Test
   void aLeakNeedsAConnectionLimit() {
     Report report =
         play(SERVERS + "model: 1", at(5, "chaos mysql connection-leak --nodes mysql-0"));
@@ -94,6 +128,10 @@ class ServerFaultsTest {
       delimiter = '|',
       value = {
         "kill --nodes mysql-0 | specify either --id or --user",
+        "change-source --nodes mysql-1 | specify --source or another option",
+        "change-source --auto-position 1 --nodes mysql-1 | must be on or off",
+        "commit-empty --gtid mysql-0:1-5 --nodes mysql-1 | must be one GTID",
+        "commit-empty --gtid mysql-7:1 --nodes mysql-1 | unknown MySQL server",
         "kill --user report --nodes mysql-0 | did you mean reports?",
         "connection-leak --rate 500/s --nodes mysql-0 | rate must be between 1/h and 100/s",
         "long-transaction --rows 0% --nodes mysql-0 | rows must be above 0%",

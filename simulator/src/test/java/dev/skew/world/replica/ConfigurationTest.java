@@ -1,12 +1,11 @@
 package dev.skew.world.replica;
 
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static dev.skew.world.replica.ServerVariable.MAX_CONNECTIONS;
 import static dev.skew.world.replica.ServerVariable.READ_ONLY;
 import static dev.skew.world.replica.ServerVariable.SUPER_READ_ONLY;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.Operation;
@@ -89,7 +88,7 @@ class ConfigurationTest {
       bench.administer(server, new ServerOrder.ChangeSource(bench.id(1)));
       start(server);
       assertThat(bench.status(server).lastIoError().code()).isEqualTo(13117);
-      assertThat(bench.status(server).sqlRunning()).isTrue();
+      assertThat(bench.status(server).secondsBehindSource()).isZero();
     }
   }
 
@@ -104,7 +103,8 @@ class ConfigurationTest {
   })
   void aLoginNeedsTheUserItsPasswordAndAtFirstThePublicKey(
       int source, String user, boolean hasPassword, boolean getsKey, int code) {
-    repoint(source, new SourceChannel(user, hasPassword, true, getsKey, false, SimTime.MINUTE), null);
+    repoint(
+        source, new SourceChannel(user, hasPassword, true, getsKey, false, SimTime.MINUTE), null);
 
     assertThat(bench.status(2).lastIoError().code()).isEqualTo(code);
     assertThat(bench.status(2).ioRunning()).isEqualTo(code == 0 ? IoState.YES : IoState.CONNECTING);
@@ -130,7 +130,12 @@ class ConfigurationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 4, ''", "2, 4, Could not find first", "1, 9999, > file size", "1, 200, bogus data"})
+  @CsvSource({
+    "1, 4, ''",
+    "2, 4, Could not find first",
+    "1, 9999, > file size",
+    "1, 200, bogus data"
+  })
   void aPositionMustExistInTheSourcesLog(int file, long offset, String error) {
     bench.put(0, "a", "1");
 
