@@ -4,6 +4,7 @@
 # aggregate over members need `without (instance, pod)`. See docs/profiles.md.
 scrape_interval: 30s
 evaluation_interval: 30s
+static_targets: false
 labels:
   region: ""
   namespace: default

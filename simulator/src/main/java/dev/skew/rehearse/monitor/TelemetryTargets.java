@@ -18,7 +18,9 @@ import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,6 +36,7 @@ public final class TelemetryTargets {
   private final Cluster cluster;
   private final boolean inHouse;
   private final MonitoringProfile profile;
+  private final Map<ScrapeJob, StaticTargets> staticLists = new TreeMap<>();
   private final List<Candidate> candidates = new ArrayList<>();
 
   /** A target, and whether service discovery currently lists it. */
@@ -111,7 +114,16 @@ public final class TelemetryTargets {
         discovered(job, host.id(), 0),
         exporter,
         () -> answer.apply(host.handle()),
-        () -> job.equals(ScrapeJob.NODE) || !cluster.isOutside(host.id()));
+        listing(job, host.id()));
+  }
+
+  private BooleanSupplier listing(ScrapeJob job, NodeId node) {
+    if (job.equals(ScrapeJob.NODE)) {
+      return () -> true;
+    }
+    return profile.job(job).staticTargets().orElse(cluster.scenario().model().hasStaticTargets(job))
+        ? staticLists.computeIfAbsent(job, each -> new StaticTargets(cluster)).add(node)
+        : () -> !cluster.isOutside(node);
   }
 
   private void add(

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param name empty for the default job name
  * @param labels target labels, whose values may contain placeholders; an empty value removes a
  *     label
+ * @param staticTargets whether a server that leaves its group stays a target
  */
 public record JobSettings(
     String name,
@@ -24,13 +25,34 @@ public record JobSettings(
     Optional<Boolean> honorLabels,
     Map<String, String> labels,
     List<RelabelConfig> relabeling,
-    List<RelabelConfig> metricRelabeling) {
+    List<RelabelConfig> metricRelabeling,
+    Optional<Boolean> staticTargets) {
   static final JobSettings NONE = named("");
 
   public JobSettings {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     relabeling = List.copyOf(relabeling);
     metricRelabeling = List.copyOf(metricRelabeling);
+  }
+
+  /** Without a choice of static targets. */
+  public JobSettings(
+      String name,
+      Optional<Duration> interval,
+      Optional<Duration> timeout,
+      Optional<Boolean> honorLabels,
+      Map<String, String> labels,
+      List<RelabelConfig> relabeling,
+      List<RelabelConfig> metricRelabeling) {
+    this(
+        name,
+        interval,
+        timeout,
+        honorLabels,
+        labels,
+        relabeling,
+        metricRelabeling,
+        Optional.empty());
   }
 
   static JobSettings named(String name) {
@@ -59,7 +81,8 @@ public record JobSettings(
         honorLabels.or(base::honorLabels),
         merged,
         Stream.concat(base.relabeling.stream(), relabeling.stream()).toList(),
-        Stream.concat(base.metricRelabeling.stream(), metricRelabeling.stream()).toList());
+        Stream.concat(base.metricRelabeling.stream(), metricRelabeling.stream()).toList(),
+        staticTargets.or(base::staticTargets));
   }
 
   /** The scrape interval, or its default. */

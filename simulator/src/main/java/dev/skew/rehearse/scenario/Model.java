@@ -107,6 +107,14 @@ public enum Model {
     };
   }
 
+  /** Whether a job keeps the targets of removed servers, unless the monitoring profile decides. */
+  public boolean hasStaticTargets(ScrapeJob job) {
+    return switch (this) {
+      case V1, V2 -> false;
+      case V3 -> job.label().equals("etcd");
+    };
+  }
+
   /** Whether drills are scored by the state of the cluster, and run until they are resolved. */
   public boolean scoresOutcomes() {
     return switch (this) {

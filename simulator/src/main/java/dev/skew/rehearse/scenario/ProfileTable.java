@@ -59,8 +59,14 @@ final class ProfileTable {
           RelabelTable.STEPS,
           JobSettings::metricRelabeling,
           "Relabeling of scraped series.");
+  private static final Field<JobSettings, Optional<Boolean>> STATIC =
+      Field.of(
+          "static_targets",
+          Shapes.optional(Scalars.BOOLEAN),
+          JobSettings::staticTargets,
+          "Whether a removed server stays a target, as with static_configs (default: true for etcd from model 3).");
   private static final List<Field<JobSettings, ?>> SHARED =
-      List.of(INTERVAL, TIMEOUT, HONOR, LABELS, RELABEL, METRIC_RELABEL);
+      List.of(INTERVAL, TIMEOUT, HONOR, LABELS, RELABEL, METRIC_RELABEL, STATIC);
 
   private static final Field<MonitoringProfile, MonitoringProfile> EXTENDS =
       Field.of("extends", BUILT_IN, profile -> profile, "Built-in profile to start from.");
@@ -146,7 +152,8 @@ final class ProfileTable {
         values.get(HONOR),
         values.get(LABELS),
         values.get(RELABEL),
-        values.get(METRIC_RELABEL));
+        values.get(METRIC_RELABEL),
+        values.get(STATIC));
   }
 
   private static MonitoringProfile profile(Values values) {
