@@ -59,7 +59,7 @@ final class Recovery implements Onlooker {
 
   void onEvent(long atNanos, FaultEvent event) {
     isStarted = true;
-    if (incidents.isByResponder(event.entry())) {
+    if (incidents.isByResponder(event.entry()) && !event.command().fault().isTelemetryOnly()) {
       harm.onAction(atNanos, event, problems);
     }
   }

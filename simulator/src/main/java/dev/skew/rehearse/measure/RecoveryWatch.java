@@ -60,7 +60,11 @@ public final class RecoveryWatch {
     boolean ends = event instanceof FaultEvent.Cleared;
     FaultEvent fault = (FaultEvent) event;
     if (fault.command().fault().isOperatorAct()) {
-      helped |= !ends && !isAllWell() && !RemedyDesk.hasDone(fault);
+      helped |=
+          !ends
+              && !fault.command().fault().isTelemetryOnly()
+              && !isAllWell()
+              && !RemedyDesk.hasDone(fault);
       return;
     }
     boolean wasInForce = ends || faultInForce.getAsBoolean();

@@ -14,6 +14,8 @@ import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.rehearse.whatif.MeasureDifference.Change;
+import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +68,7 @@ public record Worth(TimedCommand act, List<Difference> medals, List<MeasureDiffe
     List<Worth> worths = new ArrayList<>();
     for (int i = 0; i < request.commands().size() && worths.size() < MOST_ACTS; i++) {
       TimedCommand act = request.commands().get(i);
-      if (act.atNanos() < report.virtualNanos() && !log.injections().contains(i)) {
+      if (act.atNanos() < report.virtualNanos() && !log.injections().contains(i) && isAction(act)) {
         RunRequest without = without(request, i);
         DrillLog said = log.withoutCommand(i);
         DrillWatch watch = new DrillWatch(without, said);
@@ -81,6 +83,15 @@ public record Worth(TimedCommand act, List<Difference> medals, List<MeasureDiffe
       }
     }
     return worths;
+  }
+
+  private static boolean isAction(TimedCommand command) {
+    try {
+      return !FaultGrammar.parse(command.line()).steps().stream()
+          .allMatch(step -> step.command().fault().isTelemetryOnly());
+    } catch (FaultSyntaxException e) {
+      return true;
+    }
   }
 
   private static RunRequest without(RunRequest request, int number) {

@@ -1,6 +1,8 @@
 package dev.skew.system.etcd;
 
 import dev.skew.system.etcd.etcdctl.DataOwner;
+import dev.skew.system.etcd.server.EtcdRpc;
+import dev.skew.system.etcd.server.GrpcCode;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Quantities;
@@ -67,6 +69,19 @@ sealed interface EtcdAct extends Fault {
    * @param isManual whether it is left to the operator to configure and start it
    */
   record AddMember(String via, boolean isLearner, boolean isManual) implements Remedy {}
+
+  /** A call of etcdctl that failed at a member, and changed only its metrics. */
+  record FailedCall(EtcdRpc method, GrpcCode code, Duration took) implements Remedy {
+
+    public FailedCall {
+      requireDuration("took", took, Duration.ZERO, Duration.ofDays(1));
+    }
+
+    @Override
+    public boolean isTelemetryOnly() {
+      return true;
+    }
+  }
 
   /** Gives a learner its vote. */
   record PromoteMember(String via) implements Remedy {}

@@ -123,7 +123,7 @@ final class EtcdExporter implements Exporter {
       collectServer(page, server);
       collectPeers(page, server);
       page.histogram(FSYNC, Labels.EMPTY, disk.syncs());
-      GrpcMetrics.collect(page, server.calls());
+      GrpcMetrics.collect(page, server.calls(), server.options().isDetailed());
       if (!server.options().raftOnly()) {
         BackendMetrics.collect(page, server);
       }
@@ -174,6 +174,13 @@ final class EtcdExporter implements Exporter {
       if (isConnected || peer.disconnects() > 0) {
         page.flag(ACTIVE_PEERS, labels.pair, isConnected);
       }
+    }
+    for (EtcdCounters.Peer peer : counters.removedPeers()) {
+      Pair pair = new Pair(server.generation(node), peer.node(), peer.generation());
+      PeerLabels labels = peers.computeIfAbsent(pair, this::labelsOf);
+      page.countIfAny(SENT_FAILURES, labels.to, peer.sentFailures());
+      page.count(DISCONNECTED, labels.pair, peer.disconnects());
+      page.flag(ACTIVE_PEERS, labels.pair, false);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.system.etcd.server.Certificates;
 import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.ServerEvent;
 import dev.skew.system.etcd.server.VoteEvent;
 import dev.skew.world.fault.Quantities;
@@ -23,7 +24,7 @@ final class EtcdLines {
 
   static LogLine of(EtcdLogged event) {
     RaftNotice notice = event.notice();
-    return new LogLine(event.node(), level(notice), ETCD, message(notice), event);
+    return new LogLine(event.node(), level(notice), ETCD, message(event.node(), notice), event);
   }
 
   static Optional<LogLine> of(VoteEvent event) {
@@ -68,8 +69,19 @@ final class EtcdLines {
               + ", exceeded-duration "
               + took;
       case PEER_LOST ->
-          "lost TCP streaming connection with remote peer " + peer + "; peer became inactive";
-      case PEER_UNHEALTHY -> "prober detected unhealthy status of remote peer " + peer;
+          event.isPlainText()
+              ? "lost the TCP streaming connection with peer %1$s; peer %1$s became inactive"
+                  .formatted(peer)
+              : "lost TCP streaming connection with remote peer " + peer + "; peer became inactive";
+      case PEER_UNHEALTHY ->
+          event.isPlainText()
+              ? "health check for peer "
+                  + peer
+                  + " could not connect: "
+                  + (value == 1
+                      ? "dial tcp " + peer + ":2380: connect: connection refused"
+                      : "read tcp " + peer + ":2380: i/o timeout")
+              : "prober detected unhealthy status of remote peer " + peer;
       case PEER_ACTIVE -> "peer " + peer + " became active";
       case CLUSTER_MISMATCH -> "request cluster ID mismatch: ignored request from " + peer;
       case CERTIFICATE_REJECTED ->
@@ -78,12 +90,16 @@ final class EtcdLines {
           "rejected connection with " + peer + ": " + Certificates.INVALID;
       case QUOTA_EXCEEDED ->
           "message exceeded backend quota; raising alarm: quota-size-bytes " + value;
-      case ALARM_RAISED -> "alarm raised: NOSPACE from " + peer;
+      case ALARM_RAISED ->
+          event.isPlainText()
+              ? "alarm NOSPACE raised by peer " + peer
+              : "alarm raised: NOSPACE from " + peer;
       case ALARM_DISARMED -> "alarm disarmed: NOSPACE from " + peer;
       case COMPACTED -> "finished scheduled compaction: compact-revision " + value;
       case DEFRAG_STARTED -> "defragmenting: current-db-size-bytes " + value;
       case DEFRAG_FINISHED -> "defragmented: current-db-size-bytes " + value;
       case SNAPSHOT_SENT -> "successfully sent database snapshot to client: total-bytes " + value;
+      case REMOVED -> EtcdServer.REMOVED + "; the data-dir used by this member must be removed";
       case WATCH_COMPACTED ->
           "canceled slow watchers: required revision has been compacted: compact-revision " + value;
     };
@@ -95,7 +111,7 @@ final class EtcdLines {
         : Level.INFO;
   }
 
-  private static String message(RaftNotice notice) {
+  private static String message(NodeId node, RaftNotice notice) {
     if (notice instanceof RaftNotice.RoleChanged changed) {
       return "became " + changed.to().label() + " at term " + changed.term();
     }
@@ -106,7 +122,8 @@ final class EtcdLines {
       return leader(changed.from(), changed.to()) + " at term " + changed.term();
     }
     if (notice instanceof RaftNotice.CampaignStarted started) {
-      return "starting a new election at term "
+      return node
+          + " is starting a new election at term "
           + started.term()
           + (started.preVote() ? " (pre-vote)" : "");
     }

@@ -4,6 +4,7 @@ import dev.skew.kernel.Trace;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.ServerEvent;
 import dev.skew.system.etcd.server.VoteEvent;
 import dev.skew.world.raft.BallotBook.DoubleVote;
@@ -38,6 +39,8 @@ final class EtcdTimeline {
           "quota " + event.node(),
           Level.NOTE,
           event.node() + " exceeded its quota and raised NOSPACE");
+    } else if (event.type() == ServerEvent.Kind.REMOVED) {
+      timeline.add(atNanos, Level.NOTE, event.node() + " exited: " + EtcdServer.REMOVED);
     } else if (event.type() == ServerEvent.Kind.ALARM_DISARMED) {
       said.remove("quota " + event.node());
     }

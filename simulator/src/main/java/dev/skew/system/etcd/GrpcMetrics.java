@@ -59,15 +59,27 @@ final class GrpcMetrics {
             .toList());
   }
 
-  static void collect(Page page, RpcCalls calls) {
+  /**
+   * @param isDetailed whether unary methods have all their series from the start, without which
+   *     {@code rate} misses the first call
+   */
+  static void collect(Page page, RpcCalls calls, boolean isDetailed) {
     page.count(RECEIVED, calls.receivedBytes());
     page.count(SENT, calls.sentBytes());
     for (Method method : METHODS) {
+      if (!isDetailed && method.rpc().compareTo(EtcdRpc.MEMBER_LIST) >= 0) {
+        continue;
+      }
+      boolean isComplete = isDetailed && method.rpc().type().equals("unary");
       page.count(STARTED, method.labels(), calls.started(method.rpc()));
-      page.histogramIfAny(HANDLING, method.labels(), calls.durations(method.rpc()));
+      if (isComplete) {
+        page.histogram(HANDLING, method.labels(), calls.durations(method.rpc()));
+      } else {
+        page.histogramIfAny(HANDLING, method.labels(), calls.durations(method.rpc()));
+      }
       for (Status status : method.statuses()) {
         long count = calls.handled(method.rpc(), status.code());
-        if (count > 0 || status.isAlwaysExported()) {
+        if (count > 0 || isComplete || status.isAlwaysExported()) {
           page.count(HANDLED, status.labels(), count);
         }
       }

@@ -10,11 +10,14 @@ import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.ConsensusSettings.ClusterState;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.etcd.EtcdAct.AddMember;
+import dev.skew.system.etcd.EtcdAct.FailedCall;
 import dev.skew.system.etcd.EtcdAct.MoveLeader;
 import dev.skew.system.etcd.EtcdAct.PromoteMember;
 import dev.skew.system.etcd.EtcdAct.RemoveMember;
 import dev.skew.system.etcd.server.AdminRequest;
+import dev.skew.system.etcd.server.EtcdRpc;
 import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.system.etcd.server.GrpcCode;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.spi.ActiveFault;
@@ -22,6 +25,7 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.raft.MembershipChange;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -35,6 +39,12 @@ final class MemberCommands {
   private static final Flag<Boolean> LEARNER = Flag.toggle("learner", "add it without a vote");
   private static final Flag<Boolean> MANUAL =
       Flag.toggle("manual", "do not configure or start it, as etcdctl does not");
+  private static final Flag<EtcdRpc> METHOD =
+      Flag.choice("method", EtcdRpc.values(), null, "gRPC method");
+  private static final Flag<GrpcCode> CODE =
+      Flag.choice("code", GrpcCode.values(), null, "status that the client got");
+  private static final Flag<Duration> TOOK =
+      Flag.duration("took", Duration.ZERO, "duration of the call");
 
   static final List<FaultType<?>> ALL =
       List.of(
@@ -79,7 +89,18 @@ final class MemberCommands {
                       "ask one of several leaders to hand over (etcdctl move-leader)",
                       args -> new MoveLeader(args.get(VIA))),
               MoveLeader::via,
-              MemberCommands::moveLeader));
+              MemberCommands::moveLeader),
+          EtcdCommands.declared(
+                  FaultType.of(GROUP, "failed-call", FailedCall.class)
+                      .on(MEMBER)
+                      .atOnce()
+                      .with(METHOD, FailedCall::method)
+                      .with(CODE, FailedCall::code)
+                      .with(TOOK, FailedCall::took)
+                      .make(
+                          "count a failed call of etcdctl in a member's gRPC metrics",
+                          args -> new FailedCall(args.get(METHOD), args.get(CODE), args.get(TOOK))))
+              .apply(MemberCommands::countFailure));
 
   private MemberCommands() {}
 
@@ -132,6 +153,15 @@ final class MemberCommands {
         && !act.isStopped(node)
         && act.activeOn(node, NodeFault.class).stream().noneMatch(NodeFault::holdsDown)) {
       cluster.joined(node);
+    }
+  }
+
+  private static void countFailure(ActiveFault<FailedCall> act) {
+    EtcdServer server = etcd(act).group().server(act.nodes().get(0));
+    if (server != null) {
+      server
+          .calls()
+          .countFailed(act.fault().method(), act.fault().code(), act.fault().took().toNanos());
     }
   }
 

@@ -21,6 +21,13 @@ public interface Fault {
     return isRemedy();
   }
 
+  /**
+   * Whether it is only the trace that a tool leaves in the metrics, and so no action in a drill.
+   */
+  default boolean isTelemetryOnly() {
+    return false;
+  }
+
   /** Whether the server's process stays down while it is active. */
   default boolean holdsDown() {
     return false;

@@ -28,7 +28,7 @@ class DoubleVoteTest {
         .anyMatch(text -> text.matches("etcd-. accused etcd-1 of voting twice in term \\d+, .*"))
         .contains(
             "etcd-1 removed from the cluster for voting twice",
-            "etcd-1 panicked: the member has been permanently removed from the cluster")
+            "etcd-1 exited: the member has been permanently removed from the cluster")
         .noneMatch(text -> text.matches("etcd-. accused etcd-[023] .*"));
     assertThat(measured(report, "leaders-at-once")).isEqualTo(1);
   }

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of etcdctl, with its connections and what its library logs about them.
  *
+ * @param command such as {@code member add}
  * @param operands those after the command's name
  * @param endpoints such as {@code http://etcd-0:2379}
  * @param timeout of each request
@@ -38,6 +39,7 @@ record EtcdClient(
     EtcdCluster cluster,
     Call call,
     Arguments args,
+    String command,
     List<String> operands,
     List<String> endpoints,
     Form form,
@@ -49,7 +51,7 @@ record EtcdClient(
   private static final Pattern URL = Pattern.compile("(?:https?://)?([^/]*):(\\d+)/?");
 
   EtcdClient at(List<String> others) {
-    return new EtcdClient(cluster, call, args, operands, others, form, timeout);
+    return new EtcdClient(cluster, call, args, command, operands, others, form, timeout);
   }
 
   Hosts hosts() {
@@ -111,8 +113,8 @@ record EtcdClient(
   }
 
   /** Records {@code chaos etcd COMMAND} as a request to a member. */
-  Turn send(EtcdServer member, String command, Supplier<Turn> success) {
-    return perform("chaos etcd " + command + " --via " + member.state().self(), success);
+  Turn send(EtcdServer member, String words, Supplier<Turn> success) {
+    return perform("chaos etcd " + words + " --via " + member.state().self(), success);
   }
 
   Turn perform(String line, Supplier<Turn> success) {
@@ -122,6 +124,11 @@ record EtcdClient(
   /** An error from the server, which the client library logs first. */
   Turn rejected(String error) {
     return Turn.fail(1, rpcWarning(error) + "Error: " + error);
+  }
+
+  /** The same for an error that the tool has worked out for a member, which must count it. */
+  Turn rejectedBy(EtcdServer member, String error) {
+    return FailedCalls.count(member, command, error, Duration.ZERO, rejected(error));
   }
 
   String rpcWarning(String error) {
@@ -161,7 +168,17 @@ record EtcdClient(
             .filter(each -> connect(each).isPresent())
             .findFirst()
             .orElse(endpoints.get(0));
-    return late(warning(1, connection(endpoint), dialError(endpoint)) + "Error: " + DEADLINE);
+    Turn answer =
+        Turn.done(
+            ShellAnswer.failure(
+                1, warning(1, connection(endpoint), dialError(endpoint)) + "Error: " + DEADLINE));
+    Optional<EtcdServer> asked = connect(endpoint).filter(EtcdServer::isServing);
+    return new Turn.Sleep(
+        timeout,
+        () ->
+            asked
+                .map(member -> FailedCalls.count(member, command, DEADLINE, timeout, answer))
+                .orElse(answer));
   }
 
   boolean failsHandshake(String endpoint) {

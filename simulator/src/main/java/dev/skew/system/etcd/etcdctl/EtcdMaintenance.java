@@ -49,10 +49,10 @@ record EtcdMaintenance(EtcdClient client) {
           if (revision == 0) { // which the fault command would take for the current revision
             return leader.store().compactedRevision() == 0
                 ? compacted
-                : client.rejected(KvStore.COMPACTED);
+                : client.rejectedBy(member, KvStore.COMPACTED);
           }
           return revision > leader.revision()
-              ? client.rejected(KvStore.FUTURE_REVISION)
+              ? client.rejectedBy(member, KvStore.FUTURE_REVISION)
               : client.send(member, "compact --revision " + revision, () -> compacted);
         });
   }

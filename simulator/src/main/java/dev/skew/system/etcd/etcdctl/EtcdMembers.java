@@ -38,11 +38,20 @@ record EtcdMembers(EtcdClient client) {
     require(!client.operands().isEmpty(), "member name not provided");
     require(client.operands().size() == 1, "too many arguments");
     String url = peerUrl();
+    boolean isVoter = !client.args().has("--learner");
+    return client.withMember(
+        asked ->
+            ReconfigCheck.refuseAddition(asked, isVoter)
+                .map(error -> client.rejectedBy(asked, error))
+                .orElseGet(() -> add(url)));
+  }
+
+  private Turn add(String url) {
     Optional<NodeId> node = client.nodeAt(url, "2380");
     return client.withQuorum(
         (asked, leader) -> {
           if (node.filter(asked.state().configuration()::contains).isPresent()) {
-            return client.rejected(URL_EXISTS);
+            return client.rejectedBy(asked, URL_EXISTS);
           }
           NodeId added = requireSpare(asked, node);
           Supplier<Turn> success = () -> added(asked, added, url);
@@ -119,8 +128,10 @@ record EtcdMembers(EtcdClient client) {
           if (asked.options().raftOnly()) {
             return client.perform("chaos raft remove-member --node " + member.node(), success);
           }
-          return client.send(
-              survivor(asked, leader, member), "member-remove --node " + member.node(), success);
+          EtcdServer via = survivor(asked, leader, member);
+          return ReconfigCheck.refuseRemoval(via, member.node())
+              .map(error -> client.rejectedBy(via, error))
+              .orElseGet(() -> client.send(via, "member-remove --node " + member.node(), success));
         });
   }
 
@@ -159,7 +170,7 @@ record EtcdMembers(EtcdClient client) {
             return changed(asked, sentence(asked, member, "updated in"), "");
           }
           if (node.filter(asked.state().configuration()::contains).isPresent()) {
-            return client.rejected(URL_EXISTS);
+            return client.rejectedBy(asked, URL_EXISTS);
           }
           throw CommandError.unsupported(
               "moving a member to another address; remove it and add the new one");
@@ -182,7 +193,7 @@ record EtcdMembers(EtcdClient client) {
                             + "]"));
     return find(leader, word)
         .map(to -> transfer(leader, to))
-        .orElseGet(() -> client.rejected("etcdserver: bad leader transferee"));
+        .orElseGet(() -> client.rejectedBy(leader, "etcdserver: bad leader transferee"));
   }
 
   private Turn transfer(EtcdServer leader, Member to) {
@@ -219,7 +230,7 @@ record EtcdMembers(EtcdClient client) {
         (asked, leader) ->
             find(asked, word)
                 .map(member -> request.run(asked, leader, member))
-                .orElseGet(() -> client.rejected(NOT_FOUND)));
+                .orElseGet(() -> client.rejectedBy(asked, NOT_FOUND)));
   }
 
   private Optional<Member> find(EtcdServer asked, String hexId) {

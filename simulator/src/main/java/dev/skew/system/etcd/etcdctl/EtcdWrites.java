@@ -3,10 +3,12 @@ package dev.skew.system.etcd.etcdctl;
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
 
 import dev.skew.rehearse.shell.Acts;
+import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.KeyRange;
 import dev.skew.system.etcd.server.KeyValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -93,10 +95,24 @@ record EtcdWrites(EtcdClient client) {
                             .formatted(source.state().self(), target.state().self(), prefix),
                         outcome ->
                             outcome.isDone()
-                                ? Turn.fail(
-                                    0,
-                                    "skew: " + outcome.said() + "; later changes are not mirrored")
+                                ? mirrored(source, outcome.said())
                                 : destination.rejected(outcome.said()))));
+  }
+
+  /** A script has no Ctrl-C, so it ends as {@code watch} does. */
+  private static Turn mirrored(EtcdServer source, String copied) {
+    ShellAnswer note =
+        ShellAnswer.failure(0, "skew: " + copied + "; later changes are not mirrored");
+    return source.options().isDetailed()
+        ? new Turn.Output(
+            note,
+            () ->
+                new Turn.Sleep(
+                    Duration.ofSeconds(30),
+                    () ->
+                        Turn.fail(
+                            0, "skew: make-mirror ends after 30s; the real one runs until Ctrl-C")))
+        : Turn.done(note);
   }
 
   private static List<Map.Entry<String, KeyValue>> matching(EtcdServer member, KeyRange range) {

@@ -192,6 +192,7 @@ final class Etcdctl implements Tool {
         cluster,
         call,
         args,
+        String.join(" ", command.words()),
         args.operandsFrom(command.words().size()),
         endpoints,
         form(setting(call, args, "--write-out", "simple")),

@@ -34,7 +34,7 @@ final class AdminRequests {
   void onRequest(NodeId client, AdminRequest request) {
     NodeId self = context.self();
     long call = request.id();
-    if (!requests.begin(EtcdRpc.of(request), client, call, request.sizeBytes())) {
+    if (!requests.begin(rpcOf(request), client, call, request.sizeBytes())) {
       return;
     }
     if (request instanceof AdminRequest.MoveLeader move) {
@@ -73,7 +73,19 @@ final class AdminRequests {
     }
   }
 
+  private EtcdRpc rpcOf(AdminRequest request) {
+    boolean isPromotion =
+        server.options().isDetailed()
+            && request instanceof AdminRequest.ChangeMember change
+            && change.change().kind() == MembershipChange.Kind.ADD_VOTER
+            && server.state().configuration().learners().contains(change.change().node());
+    return isPromotion ? EtcdRpc.MEMBER_PROMOTE : EtcdRpc.of(request);
+  }
+
   void onMembershipApplied(MembershipChange change) {
+    if (change.kind() == MembershipChange.Kind.REMOVE && server.options().isDetailed()) {
+      server.counters().onRemoved(change.node());
+    }
     membership.onApplied(change).forEach(each -> succeed(each.client(), each.request()));
   }
 

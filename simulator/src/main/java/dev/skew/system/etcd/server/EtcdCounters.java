@@ -6,9 +6,11 @@ import dev.skew.world.network.Channel;
 import dev.skew.world.network.Traffic;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.PeerStatus;
+import dev.skew.world.raft.Configuration;
 import dev.skew.world.raft.RaftMessage;
 import dev.skew.world.raft.RaftState;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -31,6 +33,7 @@ public final class EtcdCounters {
   private final NodeContext context;
   private final long tickNanos;
   private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+  private final List<Peer> removed = new ArrayList<>();
   private long leaderChanges;
   private long heartbeatSendFailures;
   private long proposalsFailed;
@@ -43,6 +46,8 @@ public final class EtcdCounters {
     private final NodeId node;
     private final Traffic before;
     private final Histogram roundTrips = Histogram.doubling(0.0001, 16);
+    private final PeerHealth health = new PeerHealth();
+    private int generation;
     private long sentFailures;
     private long disconnects;
     private long lastHeartbeatNanos = NEVER;
@@ -54,6 +59,11 @@ public final class EtcdCounters {
 
     public NodeId node() {
       return node;
+    }
+
+    /** That of its member ID when it was last active. */
+    public int generation() {
+      return generation;
     }
 
     /** Seconds, one observation every half minute. */
@@ -85,6 +95,17 @@ public final class EtcdCounters {
   /** Every peer that this process has had to do with, in their order. */
   public Collection<Peer> peers() {
     return Collections.unmodifiableCollection(peers.values());
+  }
+
+  /** The members that were removed while this process ran. Their series stay. */
+  public List<Peer> removedPeers() {
+    return Collections.unmodifiableList(removed);
+  }
+
+  /** Whether a peer has been connected for at least so long. Only a detailed server knows. */
+  public boolean isActiveFor(NodeId node, long nanos) {
+    Peer peer = peers.get(node);
+    return peer != null && peer.health.isActiveSince(context.nowNanos() - nanos);
   }
 
   /** Bytes sent to a peer, by this process alone. */
@@ -164,15 +185,51 @@ public final class EtcdCounters {
 
   /** A member counts as connected while the stream for raft's messages is. */
   void onDisconnect(NodeId node, Channel channel) {
-    if (channel == Channel.RAFT_MESSAGE) {
+    if (channel == Channel.RAFT_MESSAGE
+        && (!server.options().isDetailed() || peer(node).health.deactivate(context.nowNanos()))) {
       peer(node).disconnects++;
+    }
+  }
+
+  void onRemoved(NodeId node) {
+    onDisconnect(node, Channel.RAFT_MESSAGE);
+    Peer peer = peers.remove(node);
+    if (peer != null && peer.disconnects > 0) {
+      removed.add(peer);
+    }
+  }
+
+  /** Activates peers, and observes those that were unhealthy every five seconds. */
+  private void followPeers(boolean isDue, boolean isDueIfUnhealthy) {
+    Configuration members = server.state().configuration();
+    followPeers(members.voters(), isDue, isDueIfUnhealthy);
+    followPeers(members.learners(), isDue, isDueIfUnhealthy);
+  }
+
+  private void followPeers(List<NodeId> members, boolean isDue, boolean isDueIfUnhealthy) {
+    for (NodeId member : members) {
+      if (member.equals(context.self())) {
+        continue;
+      }
+      Peer peer = peer(member);
+      if (!peer.health.isActive() && server.connectedPeers().contains(member)) {
+        peer.health.activate(context.nowNanos());
+        peer.generation = server.generation(member);
+      }
+      if (isDue || (isDueIfUnhealthy && peer.health.wasUnhealthy())) {
+        long pathNanos = context.traffic(member).roundTripNanos();
+        peer.roundTrips.observeNanos(peer.health.observe(context.nowNanos(), pathNanos));
+      }
     }
   }
 
   /** Looks at round trips when it is time ({@code monitorProbingStatus}). */
   void onTick(long ticks) {
     long perProbe = Math.max(1, PROBE_NANOS / tickNanos);
-    if (ticks % perProbe == FIRST_PROBE_NANOS / tickNanos % perProbe) {
+    boolean isDue = ticks % perProbe == FIRST_PROBE_NANOS / tickNanos % perProbe;
+    if (server.options().isDetailed()) {
+      followPeers(isDue, ticks % Math.max(1, FIRST_PROBE_NANOS / tickNanos) == 0);
+    } else if (isDue) {
       if (!server.options().raftOnly()) {
         // Followers send each other nothing, so a member that has joined may be unknown.
         server.state().configuration().members().stream()
@@ -189,7 +246,11 @@ public final class EtcdCounters {
   }
 
   private Peer peer(NodeId node) {
-    return peers.computeIfAbsent(node, joined -> new Peer(joined, Traffic.NONE));
+    return peers.computeIfAbsent(
+        node,
+        joined ->
+            new Peer(
+                joined, server.options().isDetailed() ? context.traffic(joined) : Traffic.NONE));
   }
 
   PeerStatus peerStatus(RaftState state) {

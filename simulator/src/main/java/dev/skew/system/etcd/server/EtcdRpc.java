@@ -1,10 +1,11 @@
 package dev.skew.system.etcd.server;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.raft.MembershipChange;
 
 /** The calls of etcd's API that members answer here, by their names in gRPC. */
-public enum EtcdRpc {
+public enum EtcdRpc implements Keyword {
   RANGE("etcdserverpb.KV", "Range"),
   PUT("etcdserverpb.KV", "Put"),
   DELETE_RANGE("etcdserverpb.KV", "DeleteRange"),
@@ -19,7 +20,10 @@ public enum EtcdRpc {
   SNAPSHOT("etcdserverpb.Maintenance", "Snapshot"),
   LEASE_REVOKE("etcdserverpb.Lease", "LeaseRevoke"),
   WATCH("etcdserverpb.Watch", "Watch"),
-  LEASE_KEEP_ALIVE("etcdserverpb.Lease", "LeaseKeepAlive");
+  LEASE_KEEP_ALIVE("etcdserverpb.Lease", "LeaseKeepAlive"),
+  MEMBER_LIST("etcdserverpb.Cluster", "MemberList"),
+  MEMBER_PROMOTE("etcdserverpb.Cluster", "MemberPromote"),
+  MEMBER_UPDATE("etcdserverpb.Cluster", "MemberUpdate");
 
   private final String service;
   private final String method;

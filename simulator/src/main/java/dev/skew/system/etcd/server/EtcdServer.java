@@ -30,7 +30,7 @@ public final class EtcdServer implements NodeProcess {
     TICK
   }
 
-  private static final String REMOVED = "the member has been permanently removed from the cluster";
+  public static final String REMOVED = "the member has been permanently removed from the cluster";
 
   /** The resident memory of an idle member. */
   private static final long BASE_BYTES = 26L << 20;
@@ -260,6 +260,10 @@ public final class EtcdServer implements NodeProcess {
     return publisher.isServing();
   }
 
+  public boolean isShuttingDown() {
+    return shutdown != null;
+  }
+
   /** What the process has counted since its start. */
   public EtcdCounters counters() {
     return counters;
@@ -369,7 +373,8 @@ public final class EtcdServer implements NodeProcess {
 
   void log(ServerEvent.Kind kind, String peer, long value) {
     if (!settings.raftOnly() && !ended) {
-      context.trace(new ServerEvent(context.self(), kind, peer, value));
+      boolean isPlainText = options().isDetailed() && !options().isAtLeast(5);
+      context.trace(new ServerEvent(context.self(), kind, peer, value, isPlainText));
     }
   }
 
@@ -377,8 +382,15 @@ public final class EtcdServer implements NodeProcess {
     return ended;
   }
 
+  /** etcd exits with status 0, so its unit does not restart it. */
   void onRemoved() {
-    panic(REMOVED);
+    if (options().isDetailed()) {
+      log(ServerEvent.Kind.REMOVED, 0);
+      ended = true;
+      context.restart(-1);
+    } else {
+      panic(REMOVED);
+    }
   }
 
   /** Ends the process; what is still on the stack must do nothing more. */

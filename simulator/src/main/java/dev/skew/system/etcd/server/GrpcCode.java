@@ -1,10 +1,12 @@
 package dev.skew.system.etcd.server;
 
+import dev.skew.kernel.text.Keyword;
+
 /**
  * How a call ended in the words of gRPC, of which etcd has one for each of its errors ({@code
  * etcdserver/api/v3rpc/rpctypes/error.go}).
  */
-public enum GrpcCode {
+public enum GrpcCode implements Keyword {
   OK("OK"),
   CANCELED("Canceled"),
   UNKNOWN("Unknown"),
@@ -26,6 +28,7 @@ public enum GrpcCode {
   }
 
   /** The name as {@code grpc_code} has it. */
+  @Override
   public String label() {
     return label;
   }

@@ -23,6 +23,7 @@ final class PeerTransport {
   private final Certificates certificates;
   private final Set<NodeId> inactive = new TreeSet<>();
   private final Map<NodeId, Long> nextLogNanos = new HashMap<>(); // never iterated
+  private final Map<NodeId, Boolean> refusing = new HashMap<>(); // never iterated
 
   PeerTransport(EtcdServer server, NodeContext context, Certificates certificates) {
     this.server = server;
@@ -114,6 +115,7 @@ final class PeerTransport {
     inactive.removeIf(peer -> !server.state().configuration().contains(peer));
     for (NodeId peer : connectedPeers()) {
       if (inactive.remove(peer)) {
+        refusing.remove(peer);
         server.log(ServerEvent.Kind.PEER_ACTIVE, peer.name(), 0);
       }
     }
@@ -127,7 +129,26 @@ final class PeerTransport {
   private void logFailure(ServerEvent.Kind kind, NodeId peer) {
     if (context.nowNanos() >= nextLogNanos.getOrDefault(peer, 0L)) {
       nextLogNanos.put(peer, context.nowNanos() + LOG_INTERVAL_NANOS);
-      server.log(kind, peer.name(), 0);
+      boolean isRefused = kind == ServerEvent.Kind.PEER_UNHEALTHY && refusesConnections(peer);
+      server.log(kind, peer.name(), isRefused ? 1 : 0);
     }
+  }
+
+  /** A process that exits closes the stream to it. One that is frozen or cut off does not. */
+  private boolean refusesConnections(NodeId peer) {
+    if (!server.options().isDetailed()) {
+      return false;
+    }
+    return refusing.computeIfAbsent(
+        peer,
+        lost -> {
+          boolean isClosed = context.traffic(lost).roundTripNanos() == 0;
+          if (isClosed) {
+            server
+                .counters()
+                .onUnreachable(lost); // the link heartbeat that found the stream closed
+          }
+          return isClosed;
+        });
   }
 }

@@ -98,6 +98,13 @@ public final class RpcCalls {
     context.send(client, Channel.CLIENT_REPLY, response);
   }
 
+  /** Counts a call of etcdctl that has failed without changing anything. */
+  public void countFailed(EtcdRpc rpc, GrpcCode code, long tookNanos) {
+    countStarted(rpc, 1);
+    countHandled(rpc, code == GrpcCode.DEADLINE_EXCEEDED ? contextError : code, 1);
+    durations(rpc).observeNanos(tookNanos);
+  }
+
   /** Counts calls of watch clients, which send no simulated messages. */
   void countStarted(EtcdRpc rpc, int calls) {
     started[rpc.ordinal()] += calls;

@@ -13,9 +13,12 @@ import java.util.stream.Stream;
  * Something that a member logs outside of Raft.
  *
  * @param peer the node or member ID that it concerns, if its type has one
- * @param value a duration, size or revision, if its type has one
+ * @param value a duration, size or revision, if its type has one; for an unhealthy peer, 1 if it
+ *     refuses connections
+ * @param isPlainText whether it is worded as by the logger of etcd 3.4, which is not traced
  */
-public record ServerEvent(NodeId node, Kind type, String peer, long value) implements TraceEvent {
+public record ServerEvent(NodeId node, Kind type, String peer, long value, boolean isPlainText)
+    implements TraceEvent {
 
   /** The types, each with the fields that it uses. */
   public enum Kind implements Keyword {
@@ -37,7 +40,8 @@ public record ServerEvent(NodeId node, Kind type, String peer, long value) imple
     DEFRAG_STARTED(false, "bytes"),
     DEFRAG_FINISHED(false, "bytes"),
     SNAPSHOT_SENT(false, "bytes"),
-    WATCH_COMPACTED(false, "revision");
+    WATCH_COMPACTED(false, "revision"),
+    REMOVED(false, "");
 
     private final boolean hasPeer;
     private final String valueField;

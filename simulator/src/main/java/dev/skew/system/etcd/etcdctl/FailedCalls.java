@@ -1,0 +1,53 @@
+package dev.skew.system.etcd.etcdctl;
+
+import dev.skew.rehearse.shell.Acts;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.etcd.server.EtcdRpc;
+import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.system.etcd.server.GrpcCode;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.util.Map;
+
+/** Records the calls that fail at a member, so that a replay has the same gRPC metrics. */
+final class FailedCalls {
+
+  private static final Map<String, EtcdRpc> METHODS =
+      Map.ofEntries(
+          Map.entry("get", EtcdRpc.RANGE),
+          Map.entry("put", EtcdRpc.PUT),
+          Map.entry("del", EtcdRpc.DELETE_RANGE),
+          Map.entry("compaction", EtcdRpc.COMPACT),
+          Map.entry("alarm list", EtcdRpc.ALARM),
+          Map.entry("alarm disarm", EtcdRpc.ALARM),
+          Map.entry("lease grant", EtcdRpc.LEASE_GRANT),
+          Map.entry("lease revoke", EtcdRpc.LEASE_REVOKE),
+          Map.entry("member add", EtcdRpc.MEMBER_ADD),
+          Map.entry("member list", EtcdRpc.MEMBER_LIST),
+          Map.entry("member promote", EtcdRpc.MEMBER_PROMOTE),
+          Map.entry("member remove", EtcdRpc.MEMBER_REMOVE),
+          Map.entry("member update", EtcdRpc.MEMBER_UPDATE),
+          Map.entry("move-leader", EtcdRpc.MOVE_LEADER));
+
+  private FailedCalls() {}
+
+  /**
+   * Counts a call, and then gives the answer, even to a user who may not change the run.
+   *
+   * @param command such as {@code member add}
+   */
+  static Turn count(EtcdServer member, String command, String error, Duration took, Turn answer) {
+    EtcdRpc method = METHODS.get(command);
+    if (method == null || !member.options().isDetailed()) {
+      return answer;
+    }
+    return Acts.of(
+        "chaos etcd failed-call --node %s --method %s --code %s --took %s"
+            .formatted(
+                member.state().self(),
+                method.label(),
+                GrpcCode.of(error).label(),
+                Quantities.duration(took)),
+        outcome -> answer);
+  }
+}
