@@ -17,6 +17,7 @@ public final class ClientExporter implements Exporter {
   private final ClientCounters counters;
   private final Labels answered;
   private final Labels timedOut;
+  private final Labels failed;
 
   /**
    * @param destination what the client asks, as {@code etcd} or the name of a service
@@ -25,12 +26,14 @@ public final class ClientExporter implements Exporter {
     this.counters = counters;
     this.answered = Labels.of("server_address", destination);
     this.timedOut = answered.with("error_type", "timeout");
+    this.failed = answered.with("error_type", "_OTHER");
   }
 
   @Override
   public void collect(MetricSink sink) {
     Page page = new Page(sink);
-    page.histogramIfAny(DURATION, answered, counters.answered());
+    page.histogramIfAny(DURATION, answered, counters.served());
     page.histogramIfAny(DURATION, timedOut, counters.timedOut());
+    page.histogramIfAny(DURATION, failed, counters.failed());
   }
 }

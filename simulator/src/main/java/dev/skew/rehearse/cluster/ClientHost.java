@@ -12,6 +12,7 @@ import dev.skew.world.workload.ClientActor;
 import dev.skew.world.workload.ClientPort;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class ClientHost implements Endpoint {
   private final VirtualNetwork network;
   private final List<EventTarget> clients = new ArrayList<>();
   private final List<ClientProtocol> protocols = new ArrayList<>();
+  private final BitSet failingOver = new BitSet();
 
   public ClientHost(NodeId self, VirtualNetwork network) {
     this.self = self;
@@ -39,6 +41,7 @@ public final class ClientHost implements Endpoint {
     if (!protocols.contains(protocol)) {
       protocols.add(protocol);
     }
+    failingOver.set(clients.size(), protocol.failsOver());
     return new Port(protocol, clients.size());
   }
 
@@ -70,6 +73,12 @@ public final class ClientHost implements Endpoint {
     for (ClientProtocol protocol : protocols) {
       deliver(protocol.refusal(message));
     }
+    if (message instanceof ClientRequest request
+        && failingOver.get((int) (request.id() & PLACE_MASK))) {
+      clients
+          .get((int) (request.id() & PLACE_MASK))
+          .onEvent(new ClientActor.Unsent(request.id() >> PLACE_BITS));
+    }
   }
 
   @Override
@@ -77,6 +86,10 @@ public final class ClientHost implements Endpoint {
     if (protocols.stream()
         .anyMatch(each -> each.channel() == channel && each.reportsDisconnects())) {
       clients.forEach(client -> client.onEvent(new ClientActor.Disconnect(peer)));
+    }
+    if (channel == Channel.CLIENT_REQUEST) {
+      failingOver.stream()
+          .forEach(place -> clients.get(place).onEvent(new ClientActor.Closed(peer)));
     }
   }
 

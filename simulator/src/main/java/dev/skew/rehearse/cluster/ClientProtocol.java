@@ -36,6 +36,11 @@ public interface ClientProtocol {
     return null;
   }
 
+  /** Whether its clients are told of closed connections and unsent requests, to fail over. */
+  default boolean failsOver() {
+    return false;
+  }
+
   /** Whether clients notice a broken connection before their timeout. */
   default boolean reportsDisconnects() {
     return false;

@@ -7,6 +7,7 @@ import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Metric;
+import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
@@ -38,6 +39,7 @@ import dev.skew.world.raft.Configuration;
 import dev.skew.world.raft.Snapshot;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
+import dev.skew.world.workload.Failover;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -294,7 +296,19 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
       public List<NodeId> nearest() {
         return membership.withoutLearners(configured.nearest());
       }
+
+      @Override
+      public Optional<Failover> failover() {
+        return settings.clientFailover()
+            ? Optional.of(new EtcdFailover(cluster, group, client.id()))
+            : Optional.empty();
+      }
     };
+  }
+
+  @Override
+  public ClientProtocol protocol() {
+    return settings.clientFailover() ? EtcdFailover.PROTOCOL : super.protocol();
   }
 
   @Override

@@ -23,6 +23,12 @@ public final class ClientActor {
   /** The connection to a node broke, as the client's kernel tells it. */
   public record Disconnect(NodeId node) implements Command {}
 
+  /** For clients that fail over: the connection to a node was closed. */
+  public record Closed(NodeId node) implements Command {}
+
+  /** For clients that fail over: a request found no connection, and has not left the machine. */
+  public record Unsent(long requestId) implements Command {}
+
   /** Puts load on the store, from now on. */
   public record Start() implements Command {}
 
@@ -66,6 +72,8 @@ public final class ClientActor {
 
   private record Retry(PendingOperation operation) implements Command {}
 
+  private record Resend(PendingOperation operation) implements Command {}
+
   public static Behavior<Command> create(ClientSetup setup, VirtualActorSystem actors) {
     return Behaviors.setup(
         context -> {
@@ -82,12 +90,18 @@ public final class ClientActor {
       driver.onResponse(message.requestId(), message.response());
     } else if (command instanceof Disconnect message) {
       driver.onDisconnect(message.node());
+    } else if (command instanceof Closed message) {
+      driver.onClosed(message.node());
+    } else if (command instanceof Unsent message) {
+      driver.onUnsent(message.requestId());
     } else if (command instanceof Begin message) {
       driver.onBegin(message.session());
     } else if (command instanceof GiveUp message) {
       driver.onGiveUp(message.requestId());
     } else if (command instanceof Retry message) {
       driver.onRetry(message.operation());
+    } else if (command instanceof Resend message) {
+      driver.onResend(message.operation());
     } else if (command instanceof Start) {
       driver.start();
     } else if (command instanceof Stop) {
@@ -125,6 +139,11 @@ public final class ClientActor {
     @Override
     public long retryAt(long dueNanos, PendingOperation operation) {
       return setup.queue().schedule(dueNanos, self, new Retry(operation));
+    }
+
+    @Override
+    public long resendAt(long dueNanos, PendingOperation operation) {
+      return setup.queue().schedule(dueNanos, self, new Resend(operation));
     }
 
     @Override

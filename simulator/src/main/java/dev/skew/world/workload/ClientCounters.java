@@ -7,6 +7,8 @@ public final class ClientCounters {
 
   private final Histogram answered = Histogram.ofRequests();
   private final Histogram timedOut = Histogram.ofRequests();
+  private final Histogram served = Histogram.ofRequests();
+  private final Histogram failed = Histogram.ofRequests();
   private long firstAttempts;
   private long retries;
   private long replies;
@@ -33,6 +35,16 @@ public final class ClientCounters {
     return answered;
   }
 
+  /** The part of {@link #answered} that is not {@link #failed}. */
+  public Histogram served() {
+    return served;
+  }
+
+  /** The answers that the client library reports as errors. */
+  public Histogram failed() {
+    return failed;
+  }
+
   /** How long the client waited for those that did not, in seconds. */
   public Histogram timedOut() {
     return timedOut;
@@ -55,6 +67,11 @@ public final class ClientCounters {
     } else {
       firstAttempts++;
     }
+  }
+
+  void onAnswer(long tookNanos, boolean isFailure) {
+    answered.observeNanos(tookNanos);
+    (isFailure ? failed : served).observeNanos(tookNanos);
   }
 
   void onReply() {

@@ -10,6 +10,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What a client process does: begins operations, sends, waits, gives up, tries again. */
 final class ClientDriver {
@@ -22,6 +23,12 @@ final class ClientDriver {
   /** What even a refusal by this machine takes; without it a closed loop would stop the clock. */
   private static final long LOOPBACK_NANOS = 100_000;
 
+  /** clientv3's pause before it repeats a request. */
+  private static final long REPEAT_NANOS = 25_000_000;
+
+  /** How often a request that waits for a connection looks for one. */
+  private static final long WAIT_FOR_READY_NANOS = 100_000_000;
+
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final ClientSetup setup;
@@ -31,6 +38,8 @@ final class ClientDriver {
   private final RandomSource arrivals;
   private final RandomSource criticality;
   private final TargetChooser targets;
+  private final @Nullable Failover failover;
+  private final @Nullable Connections connections;
   private final Session[] sessions;
   private final SequenceMap<PendingOperation> pending = new SequenceMap<>();
   private final Map<Long, Invocation> timedOut = new LinkedHashMap<>();
@@ -54,6 +63,8 @@ final class ClientDriver {
     arrivals = setup.seed().fork("arrivals", name).random();
     criticality = setup.seed().fork("criticality", name).random();
     targets = new TargetChooser(setup.profile().targetPolicy(), setup.endpoints());
+    failover = setup.endpoints().failover().orElse(null);
+    connections = failover != null && targets.rotates() ? new Connections(failover) : null;
     sessions = new Session[setup.profile().arrival().sessions()];
     Arrays.setAll(sessions, number -> new Session());
   }
@@ -138,6 +149,9 @@ final class ClientDriver {
 
   void onResponse(long requestId, ClientResponse response) {
     setup.counters().onReply();
+    if (repeats(pending.get(requestId), response.error())) {
+      return;
+    }
     PendingOperation operation = pending.remove(requestId);
     Completion completion =
         new Completion(
@@ -154,8 +168,10 @@ final class ClientDriver {
       }
       return;
     }
+    stopWaiting(operation);
     timers.cancel(operation.timeoutHandle);
-    setup.counters().answered().observeNanos(timers.nowNanos() - operation.sentNanos);
+    boolean isFailure = failover != null && failover.isFailure(response.error());
+    setup.counters().onAnswer(timers.nowNanos() - operation.sentNanos, isFailure);
     if (!response.context().isEmpty()) {
       remember(operation.invocation, response.context());
     }
@@ -167,7 +183,11 @@ final class ClientDriver {
     PendingOperation operation = pending.remove(requestId);
     // An answer of the same instant may have come first.
     if (operation != null) {
-      setup.port().cancel(operation.node, requestId);
+      if (operation.isWaiting) {
+        stopWaiting(operation);
+      } else {
+        setup.port().cancel(operation.node, requestId);
+      }
       setup.counters().timedOut().observeNanos(timers.nowNanos() - operation.sentNanos);
       conclude(operation, Completion.timedOut(timers.nowNanos()));
     }
@@ -176,11 +196,70 @@ final class ClientDriver {
   /** The connection to a node broke: what was asked there and not answered never will be. */
   void onDisconnect(NodeId node) {
     for (PendingOperation operation : pending.values()) {
-      if (operation.node.equals(node)) {
+      if (operation.node.equals(node)
+          && !operation.isWaiting
+          && !repeats(operation, Completion.CONNECTION_LOST)) {
         pending.remove(operation.requestId);
         timers.cancel(operation.timeoutHandle);
         conclude(operation, Completion.unanswered(timers.nowNanos(), Completion.CONNECTION_LOST));
       }
+    }
+  }
+
+  void onClosed(NodeId node) {
+    if (connections != null) {
+      connections.onClosed(node);
+      onDisconnect(node);
+    }
+  }
+
+  /** Even a write is safe to send elsewhere, because no server has seen it. */
+  void onUnsent(long requestId) {
+    PendingOperation operation = pending.get(requestId);
+    if (connections != null && operation != null) {
+      connections.onClosed(operation.node);
+      resendAfter(operation, REPEAT_NANOS);
+    }
+  }
+
+  /** Sends a request again within its deadline, if the client library does so after this error. */
+  private boolean repeats(@Nullable PendingOperation operation, String error) {
+    if (connections == null
+        || operation == null
+        || !connections.mayRepeat(operation.invocation.operation(), error)) {
+      return false;
+    }
+    resendAfter(operation, REPEAT_NANOS);
+    return true;
+  }
+
+  private void resendAfter(PendingOperation operation, long nanos) {
+    stopWaiting(operation);
+    operation.isWaiting = true;
+    operation.resendHandle = timers.resendAt(timers.nowNanos() + nanos, operation);
+  }
+
+  private void stopWaiting(PendingOperation operation) {
+    if (operation.isWaiting) {
+      operation.isWaiting = false;
+      timers.cancel(operation.resendHandle);
+    }
+  }
+
+  /** The node for a request; null if the client fails over and has no connection. */
+  private @Nullable NodeId choose(Operation operation, @Nullable NodeId asked) {
+    Connections known = connections;
+    if (known != null) {
+      return targets.nextReady(node -> known.isReady(node, timers.nowNanos()));
+    }
+    return asked == null ? targets.next(operation) : targets.another(operation, asked);
+  }
+
+  void onResend(PendingOperation operation) {
+    // The attempt may have ended in the same instant.
+    if (operation.isWaiting) {
+      operation.isWaiting = false;
+      transmit(operation, choose(operation.invocation.operation(), operation.node));
     }
   }
 
@@ -193,7 +272,7 @@ final class ClientDriver {
       operation.context = contextOf(operation.invocation);
     }
     operation.requestId = nextRequestId++;
-    send(operation, targets.another(operation.invocation.operation(), operation.node));
+    send(operation, choose(operation.invocation.operation(), operation.node));
   }
 
   private void begin(int sessionNumber, Operation operation) {
@@ -202,14 +281,14 @@ final class ClientDriver {
     session.lastBeginNanos = nowNanos;
     session.busy = true;
     boolean critical = criticality.nextBoolean(policy.criticalShare());
-    NodeId node = targets.next(operation);
+    NodeId node = choose(operation, null);
     Invocation invocation =
         new Invocation(
             setup.history().nextId(),
             setup.id(),
             sessionNumber,
             nextRequestId++,
-            node,
+            node == null ? targets.next(operation) : node,
             operation,
             critical,
             nowNanos);
@@ -217,15 +296,23 @@ final class ClientDriver {
     send(new PendingOperation(invocation, contextOf(invocation)), node);
   }
 
-  private void send(PendingOperation operation, NodeId node) {
-    Invocation invocation = operation.invocation;
+  private void send(PendingOperation operation, @Nullable NodeId node) {
     long timeoutNanos = (long) (policy.timeoutNanos() * patience);
     setup.counters().onSent(operation.attempts > 1, timeoutNanos);
-    operation.node = node;
     operation.sentNanos = timers.nowNanos();
     pending.put(operation.requestId, operation);
     operation.timeoutHandle =
         timers.giveUpAt(timers.nowNanos() + timeoutNanos, operation.requestId);
+    transmit(operation, node);
+  }
+
+  private void transmit(PendingOperation operation, @Nullable NodeId node) {
+    if (node == null) {
+      resendAfter(operation, WAIT_FOR_READY_NANOS);
+      return;
+    }
+    Invocation invocation = operation.invocation;
+    operation.node = node;
     setup
         .port()
         .send(

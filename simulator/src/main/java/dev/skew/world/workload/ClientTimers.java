@@ -14,5 +14,8 @@ interface ClientTimers {
   /** Wakes the client to try again. */
   long retryAt(long dueNanos, PendingOperation operation);
 
+  /** Wakes the client to send the present attempt to another node. */
+  long resendAt(long dueNanos, PendingOperation operation);
+
   void cancel(long handle);
 }

@@ -16,6 +16,11 @@ public interface Endpoints {
   /** The nodes of the client's nearest region, at least one, always in the same order. */
   List<NodeId> nearest();
 
+  /** Present if clients that take nodes in turn skip those to which they have no connection. */
+  default Optional<Failover> failover() {
+    return Optional.empty();
+  }
+
   /** Nodes that are all alike, with no leader. */
   static Endpoints of(List<NodeId> nodes) {
     List<NodeId> copy = List.copyOf(nodes);

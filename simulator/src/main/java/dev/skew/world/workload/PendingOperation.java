@@ -18,6 +18,11 @@ final class PendingOperation {
   long sentNanos;
 
   long timeoutHandle;
+
+  /** Whether the present attempt is with no server, and waits for {@link #resendHandle}. */
+  boolean isWaiting;
+
+  long resendHandle;
   int attempts = 1;
 
   /** Whether an earlier attempt may have been carried out: then no later one can say failed. */

@@ -4,6 +4,8 @@ import dev.skew.world.kv.Operation;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the node for a request. */
 final class TargetChooser {
@@ -28,6 +30,25 @@ final class TargetChooser {
   NodeId another(Operation operation, NodeId asked) {
     NodeId node = next(operation);
     return node.equals(asked) ? next(operation) : node;
+  }
+
+  /** Whether it takes several nodes in turn. */
+  boolean rotates() {
+    return policy instanceof TargetPolicy.RoundRobin
+        || policy instanceof TargetPolicy.NearestRegion;
+  }
+
+  /** The next node in turn that is ready; null if none is. */
+  @Nullable NodeId nextReady(Predicate<NodeId> isReady) {
+    List<NodeId> nodes =
+        policy instanceof TargetPolicy.NearestRegion ? endpoints.nearest() : endpoints.all();
+    for (int i = 0; i < nodes.size(); i++) {
+      NodeId node = inTurn(nodes);
+      if (isReady.test(node)) {
+        return node;
+      }
+    }
+    return null;
   }
 
   private NodeId next(TargetPolicy way) {

@@ -169,6 +169,11 @@ final class LoadRig implements HistoryObserver {
     }
 
     @Override
+    public long resendAt(long dueNanos, PendingOperation operation) {
+      return schedule(dueNanos, () -> driver.onResend(operation));
+    }
+
+    @Override
     public void cancel(long handle) {
       cancelled.add(handle);
     }
