@@ -39,6 +39,7 @@ final class BenignEvidence {
   private final List<Longest> longest;
   private final Optional<Bound> peak;
   private final Optional<Bound> idlePeak;
+  private final Optional<String> unboundedEvent;
 
   BenignEvidence(RuleRuns runs) {
     this.runs = runs;
@@ -48,6 +49,11 @@ final class BenignEvidence {
         IntStream.range(0, candidates.expressions().size()).mapToObj(this::longest).toList();
     this.peak = peak(each -> true);
     this.idlePeak = peak(Outcome::isIdle);
+    this.unboundedEvent =
+        benign.stream()
+            .filter(each -> each.event().isPresent() && runs.in(each).reading().isUnbounded())
+            .map(each -> each.sourceAt(Long.MAX_VALUE))
+            .findFirst();
   }
 
   private Longest longest(int expression) {
@@ -122,10 +128,15 @@ final class BenignEvidence {
     return bounds;
   }
 
-  /** Whether a setting never fired, and was not left pending at the end of a run. */
+  /** The routine event after which the value kept getting worse, and would pass any threshold. */
+  Optional<String> unboundedEvent() {
+    return unboundedEvent;
+  }
+
+  /** Whether a setting never fired, and would not have if a run had been longer. */
   boolean isSilent(Setting setting) {
     Longest held = longest.get(setting.expression());
-    return !held.isUnfinished && setting.forMillis() >= held.millis;
+    return unboundedEvent.isEmpty() && !held.isUnfinished && setting.forMillis() >= held.millis;
   }
 
   /** Whether a setting would also be silent on somewhat larger and longer events. */

@@ -17,33 +17,57 @@ import java.util.Optional;
  *     there was none
  * @param pendingMillis for how long its condition was true at a stretch
  * @param isCutOff whether it was still true when a run ended
+ * @param isUnbounded whether its value was then still getting worse, so that {@code worst} is no
+ *     peak
  */
-record Reading(double worst, long pendingMillis, boolean isCutOff) {
+record Reading(double worst, long pendingMillis, boolean isCutOff, boolean isUnbounded) {
 
   static final Reading NONE = new Reading(Double.NaN, 0, false);
 
   /** Few enough for the limits of a range query. */
   private static final int STEPS_PER_QUERY = 2_000;
 
+  /** A smaller change is the noise of a value that has settled. */
+  private static final double MIN_GROWTH = 0.05;
+
+  /** The end of a run in which a value that keeps getting worse sets a new record. */
+  private static final long TAIL_MILLIS = 120_000;
+
+  Reading(double worst, long pendingMillis, boolean isCutOff) {
+    this(worst, pendingMillis, isCutOff, false);
+  }
+
   static Reading of(Candidates rule, List<AlertTransition> transitions, RuleEvaluator.Input input) {
     long endMillis = input.endMillis();
     long step = rule.group().intervalMillis();
     double worst = Double.NaN;
+    boolean isWorsening = false;
     if (rule.threshold().isPresent()) {
       Threshold threshold = rule.threshold().get();
       long phase = input.setup().phases().phaseMillis(rule.group());
       long first = input.eventMillis() + Math.floorMod(phase - input.eventMillis(), step);
-      for (long from = first; from <= endMillis; from += STEPS_PER_QUERY * step) {
-        long to = Math.min(endMillis, from + (STEPS_PER_QUERY - 1) * step);
-        worst = threshold.worse(worst, worst(threshold, input.setup(), from, to, step));
-      }
+      long tail = first + Math.max(0, (endMillis - TAIL_MILLIS - first) / step) * step;
+      double before = worstBetween(threshold, input.setup(), first, tail - step, step);
+      worst =
+          threshold.worse(before, worstBetween(threshold, input.setup(), tail, endMillis, step));
+      isWorsening = Math.abs(worst - before) > MIN_GROWTH * Math.abs(before);
     }
     Map<Object, Long> since = new HashMap<>();
     long longest = longestPending(transitions, since);
     for (long began : since.values()) {
       longest = Math.max(longest, endMillis - began);
     }
-    return new Reading(worst, longest, !since.isEmpty());
+    return new Reading(worst, longest, !since.isEmpty(), !since.isEmpty() && isWorsening);
+  }
+
+  private static double worstBetween(
+      Threshold threshold, RuleSetup setup, long firstMillis, long lastMillis, long step) {
+    double worst = Double.NaN;
+    for (long from = firstMillis; from <= lastMillis; from += STEPS_PER_QUERY * step) {
+      long to = Math.min(lastMillis, from + (STEPS_PER_QUERY - 1) * step);
+      worst = threshold.worse(worst, worst(threshold, setup, from, to, step));
+    }
+    return worst;
   }
 
   private static double worst(
@@ -89,6 +113,6 @@ record Reading(double worst, long pendingMillis, boolean isCutOff) {
       pending = Math.max(pending, each.pendingMillis);
       isCutOff |= each.isCutOff;
     }
-    return new Reading(worst, pending, isCutOff);
+    return new Reading(worst, pending, isCutOff, readings.stream().anyMatch(Reading::isUnbounded));
   }
 }

@@ -121,6 +121,12 @@ final class RuleAdvisor {
               .formatted(Durations.format(candidates.windowMillis())));
       return List.of();
     }
+    if (evidence.unboundedEvent().isPresent()) {
+      notes.add(
+          "not loosened: its value was still getting worse at the end of a %s run, so no threshold or 'for' duration is known to stop its false positives"
+              .formatted(evidence.unboundedEvent().get()));
+      return List.of();
+    }
     List<Setting> silent = changes(1).filter(evidence::isSilent).toList();
     List<Setting> useful = silent.stream().filter(each -> keepsDetection(each, others)).toList();
     if (silent.isEmpty()) {

@@ -1,0 +1,43 @@
+package dev.skew.rehearse.tune;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatTuningTest {
+
+  private static final String AGE =
+      "mysql_heartbeat_now_timestamp_seconds - mysql_heartbeat_stored_timestamp_seconds";
+
+  @Test
+  void aFrozenPrimaryIsDetectedAndOnlyTheNewestRowIsQuietAfterASwitchover() {
+    RuleBook book =
+        Tunings.book(
+            "{alert: EachRow, expr: '" + AGE + " > 30', for: 1m}",
+            "{alert: NewestRow, expr: 'min without (server_id) (" + AGE + ") > 30', for: 1m}");
+    TuningPlan plan =
+        TuningPlan.of(book, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
+            .only(List.of("mysql-primary-frozen"));
+
+    List<Tuning.OfRule> rules =
+        Tunings.tune(
+                plan.setup(book, Tuning.Seeds.of(1, 2)),
+                "rolling-restart=0,deploy=0,pause=0,missed-scrape=0,traffic-swing=0")
+            .rules();
+
+    assertThat(rules)
+        .allSatisfy(
+            rule ->
+                assertThat(rule.score().found().values())
+                    .singleElement()
+                    .extracting(Score.Found::times)
+                    .isEqualTo(2));
+    assertThat(rules.get(0).advice()).isEmpty();
+    assertThat(rules.get(0).notes()).anyMatch(note -> note.contains("still getting worse"));
+    assertThat(rules.get(1).score().inVainOnQuiet()).isZero();
+  }
+}
