@@ -126,7 +126,8 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
       String name, String value, boolean isValid, ServerReport server) {
     return switch (name) {
       case "source_host", "source_delay", "source_port" -> isValid;
-      case "source_auto_position" -> value.equals(server.view().channel().autoPosition() ? "1" : "0");
+      case "source_auto_position" ->
+          value.equals(server.view().channel().autoPosition() ? "1" : "0");
       case "source_connect_retry" ->
           value.equals(String.valueOf(server.view().channel().retryNanos() / SimTime.SECOND));
       default -> name.matches(MANAGED);

@@ -72,7 +72,8 @@ final class ClientSession {
   void setNextGtid(@Nullable String gtid) {
     if (isInTransaction) {
       throw StatementException.error(
-          1766, "The system variable gtid_next cannot be set when there is an ongoing transaction.");
+          1766,
+          "The system variable gtid_next cannot be set when there is an ongoing transaction.");
     }
     if (nextGtid != null && !isGtidUsed) {
       throw StatementException.error(

@@ -162,7 +162,10 @@ final class ErrorLog {
   }
 
   private static String withCode(SqlError error) {
-    return error.text() + (error.text().endsWith(".") ? "" : ",") + " Error_code: MY-" + code(error.code());
+    return error.text()
+        + (error.text().endsWith(".") ? "" : ",")
+        + " Error_code: MY-"
+        + code(error.code());
   }
 
   private static String code(int number) {

@@ -131,7 +131,10 @@ final class GlobalStatus {
         of(
             "Threads_running",
             "Connections that are not sleeping, and the event scheduler.",
-            r -> r.view().connections() - r.threadsIn(State.SLEEPING) + (ProcessList.hasBackgroundThreads(r) ? 2 : 1)),
+            r ->
+                r.view().connections()
+                    - r.threadsIn(State.SLEEPING)
+                    + (ProcessList.hasBackgroundThreads(r) ? 2 : 1)),
         of("Threads_cached", "Threads in the thread cache.", r -> r.view().cachedThreads()),
         of("Threads_created", "Threads created for connections.", sum(THREADS_CREATED)),
         of("Bytes_received", "Bytes received from clients and servers.", sum(BYTES_RECEIVED)),

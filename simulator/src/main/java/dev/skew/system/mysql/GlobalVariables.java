@@ -35,7 +35,8 @@ final class GlobalVariables {
               ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED,
               "Whether the I/O thread acknowledges transactions, from its next start."));
 
-  static final PluginReadings READINGS = new PluginReadings(ALL, OF_SOURCE_PLUGIN, OF_REPLICA_PLUGIN);
+  static final PluginReadings READINGS =
+      new PluginReadings(ALL, OF_SOURCE_PLUGIN, OF_REPLICA_PLUGIN);
 
   private GlobalVariables() {}
 
@@ -103,7 +104,8 @@ final class GlobalVariables {
   private static List<Reading> identity() {
     return List.of(
         Reading.text("version", r -> r.config().versionText()),
-        Reading.text("lock_wait_timeout", r -> (long) r.view().variable(ServerVariable.LOCK_WAIT_TIMEOUT)),
+        Reading.text(
+            "lock_wait_timeout", r -> (long) r.view().variable(ServerVariable.LOCK_WAIT_TIMEOUT)),
         Reading.text("port", r -> 3306),
         Reading.text("datadir", r -> "/var/lib/mysql/"),
         Reading.text("binlog_format", r -> "ROW"),

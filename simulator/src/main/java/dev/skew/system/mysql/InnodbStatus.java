@@ -90,7 +90,8 @@ record InnodbStatus(ServerReport server) {
   }
 
   private String status(String name) {
-    return String.valueOf(GlobalStatus.READINGS.find(name, server).orElseThrow().value().apply(server));
+    return String.valueOf(
+        GlobalStatus.READINGS.find(name, server).orElseThrow().value().apply(server));
   }
 
   private static String title(String name) {

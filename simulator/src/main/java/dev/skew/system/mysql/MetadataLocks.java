@@ -48,7 +48,11 @@ record MetadataLocks(ServerReport server) {
    * @param waitNanos negative for a lock that is granted
    */
   private void add(
-      List<Lock> locks, Map<Long, ProcessList.Entry> threads, long id, String type, long waitNanos) {
+      List<Lock> locks,
+      Map<Long, ProcessList.Entry> threads,
+      long id,
+      String type,
+      long waitNanos) {
     ProcessList.Entry owner = threads.get(ProcessList.shownId(id, server));
     if (owner != null) {
       locks.add(new Lock(owner, type, waitNanos < 0, waitNanos / SimTime.SECOND));

@@ -44,7 +44,8 @@ record MysqlActs(MysqlConnection connection, ClientSession session) {
             PURGE + "before .*",
             (typed, server) -> unsupported("use BEFORE NOW() - INTERVAL 1 HOUR, or TO 'FILE'")),
         StatementForm.of(
-            "reset persist(?:( if exists)? `?(\\w+)`?)?", new SetStatement(connection.hosts(), session)::reset),
+            "reset persist(?:( if exists)? `?(\\w+)`?)?",
+            new SetStatement(connection.hosts(), session)::reset),
         StatementForm.of(
             "alter user ['\"`]?(\\w+)['\"`]?(?:@['\"`]%['\"`])? account (lock|unlock)",
             this::alterUser));
@@ -74,7 +75,8 @@ record MysqlActs(MysqlConnection connection, ClientSession session) {
       // The spelling is MySQL's.
       session.note(
           isStart ? 3083 : 3084,
-          "Replication thread(s) for channel '' are already " + (isStart ? "runnning." : "stopped."));
+          "Replication thread(s) for channel '' are already "
+              + (isStart ? "runnning." : "stopped."));
     }
   }
 
@@ -123,7 +125,10 @@ record MysqlActs(MysqlConnection connection, ClientSession session) {
     }
     String nodes =
         connection.hosts().withRole(MysqlSystem.ROLE).stream()
-            .filter(each -> each.id().equals(server.node().self()) || (session.isLogged() && replicates(each, server)))
+            .filter(
+                each ->
+                    each.id().equals(server.node().self())
+                        || (session.isLogged() && replicates(each, server)))
             .map(each -> each.id().name())
             .collect(Collectors.joining(","));
     String off = typed.group(2).equalsIgnoreCase("unlock") ? " --off" : "";

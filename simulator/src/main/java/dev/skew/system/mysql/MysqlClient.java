@@ -9,7 +9,6 @@ import dev.skew.rehearse.shell.Queries;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -145,7 +144,10 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
   }
 
   private Turn execute(
-      String statement, Optional<MysqlConnection> connection, ClientSession session, ResultFormat format) {
+      String statement,
+      Optional<MysqlConnection> connection,
+      ClientSession session,
+      ResultFormat format) {
     MysqlConnection server = connection.orElse(new MysqlConnection(hosts, null, "", 0));
     ShowStatements show = new ShowStatements(server, session, queries, format);
     if (connection.isEmpty()

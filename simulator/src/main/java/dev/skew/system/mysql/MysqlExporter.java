@@ -119,7 +119,7 @@ final class MysqlExporter implements Exporter {
     } else {
       heartbeats
           .apply(report.node())
-          .ifPresent(row -> collectHeartbeat(page, row.serverId(), row.writtenSeconds()));
+          .ifPresent(row -> collectHeartbeat(page, row.serverId(), (double) row.writtenSeconds()));
     }
     NodeId source = report.status().source();
     if (source != null) {

@@ -75,7 +75,8 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
             Problem.server(member, "never purges its binary logs").causedBy(FaultClass.DISK));
       }
       if (!view.metadataWaits().isEmpty()) {
-        problems.add(Problem.state(member.name() + " has statements that wait for a metadata lock"));
+        problems.add(
+            Problem.state(member.name() + " has statements that wait for a metadata lock"));
       }
       if (!member.equals(servers.primary())) {
         trouble(node, atNanos).ifPresent(text -> problems.add(replicaProblem(node, text, atNanos)));

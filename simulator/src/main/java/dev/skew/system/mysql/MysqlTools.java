@@ -46,7 +46,9 @@ final class MysqlTools {
           + "\n\nAt each start, a server reads "
           + OptionFile.PATH
           + ", and then the values of SET PERSIST.\nBoth can set:\n  "
-          + Stream.of(ServerVariable.values()).map(ServerVariable::label).collect(Collectors.joining("\n  "))
+          + Stream.of(ServerVariable.values())
+              .map(ServerVariable::label)
+              .collect(Collectors.joining("\n  "))
           + "\n";
 
   private static final String ADMIN =

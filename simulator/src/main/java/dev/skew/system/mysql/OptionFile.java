@@ -22,7 +22,9 @@ final class OptionFile {
   static ConfigFile create(int serverId, Map<ServerVariable, Long> variables) {
     List<String> fixed =
         List.of("server_id = " + serverId, "gtid_mode = ON", "enforce_gtid_consistency = ON");
-    StringBuilder text = new StringBuilder("# A variable that is not set here has the value of the scenario.\n[mysqld]\n");
+    StringBuilder text =
+        new StringBuilder(
+            "# A variable that is not set here has the value of the scenario.\n[mysqld]\n");
     fixed.forEach(line -> text.append(line).append('\n'));
     variables.forEach(
         (variable, value) ->
@@ -34,7 +36,9 @@ final class OptionFile {
   static Map<ServerVariable, Long> variables(String text) {
     Map<ServerVariable, Long> variables = new EnumMap<>(ServerVariable.class);
     for (Option option : options(text)) {
-      option.variable().ifPresent(each -> option.valueOf(each).ifPresent(v -> variables.put(each, v)));
+      option
+          .variable()
+          .ifPresent(each -> option.valueOf(each).ifPresent(v -> variables.put(each, v)));
     }
     return variables;
   }

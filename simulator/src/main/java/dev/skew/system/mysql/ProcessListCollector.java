@@ -1,6 +1,5 @@
 package dev.skew.system.mysql;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.observe.exporter.LabelsOnce;
 import dev.skew.observe.exporter.Page;
 import dev.skew.observe.telemetry.Labels;

@@ -2,21 +2,21 @@ package dev.skew.system.mysql;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.world.replica.GtidSet;
 import dev.skew.world.replica.LogPosition;
-import dev.skew.world.replica.SqlError;
-import java.util.Map;
-import java.util.stream.Collectors;
-import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.replica.ReplicaStatus;
 import dev.skew.world.replica.ServerThread;
+import dev.skew.world.replica.SqlError;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +117,8 @@ final class ReplicaColumns {
             "Source_Server_Id",
             "Server ID of the source; 0 until the first connection.",
             r -> r.progress().hasConnected() ? ServerConfig.serverId(source(r.status())) : 0),
-        Reading.text("Source_UUID", r -> r.progress().hasConnected() ? source(r.status()).name() : ""),
+        Reading.text(
+            "Source_UUID", r -> r.progress().hasConnected() ? source(r.status()).name() : ""),
         of("SQL_Delay", "Configured replication delay in seconds.", r -> r.node().delaySeconds()),
         remainingDelay(),
         Reading.text("Replica_SQL_Running_State", ReplicaColumns::applierState),

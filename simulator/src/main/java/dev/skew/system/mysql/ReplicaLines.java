@@ -97,7 +97,8 @@ final class ReplicaLines {
     if (event instanceof ReplicaEvent.SemiSyncSwitched switched) {
       return switched.isOn()
           ? info(event, "semi-sync replication switched on")
-          : line(event, Level.WARN, "no acknowledgment in time; semi-sync replication switched off");
+          : line(
+              event, Level.WARN, "no acknowledgment in time; semi-sync replication switched off");
     }
     return Optional.empty();
   }

@@ -50,7 +50,8 @@ record ReplicationTables(ServerReport server) {
     ServerTable<NodeId> table =
         channel()
             .text("SOURCE_UUID", s -> server.progress().hasConnected() ? s.name() : "")
-            .number("THREAD_ID", s -> thread(io != ReplicaStatus.IoState.NO, ProcessList.RECEIVER_ID))
+            .number(
+                "THREAD_ID", s -> thread(io != ReplicaStatus.IoState.NO, ProcessList.RECEIVER_ID))
             .text("SERVICE_STATE", s -> state)
             .text("RECEIVED_TRANSACTION_SET", s -> ReplicaColumns.text(server.view().received()));
     return withError(table, s -> server.progress().ioError(), server.view().ioErrorWallNanos());

@@ -100,7 +100,8 @@ record RowLocks(ServerReport server, long wallNanos) {
     Map<String, List<Transaction>> queues = new HashMap<>(); // never iterated
     for (Transaction waiter : all.stream().filter(Transaction::isWaiting).toList()) {
       String key = waiter.awaited();
-      List<Transaction> ahead = queues.computeIfAbsent(key, k -> new ArrayList<>(all.subList(0, 1)));
+      List<Transaction> ahead =
+          queues.computeIfAbsent(key, k -> new ArrayList<>(all.subList(0, 1)));
       ahead.forEach(each -> waits.add(new Wait(new Lock(waiter, key), new Lock(each, key))));
       ahead.add(waiter);
       if (waits.size() > MAX_WAITS) {
@@ -146,7 +147,9 @@ record RowLocks(ServerReport server, long wallNanos) {
 
   private Stream<Lock> locks(Transaction owner) {
     Stream<String> keys =
-        owner.isWaiting() ? Stream.ofNullable(owner.awaited()) : server.view().lockedKeys().stream();
+        owner.isWaiting()
+            ? Stream.ofNullable(owner.awaited())
+            : server.view().lockedKeys().stream();
     return Stream.concat(Stream.of(new Lock(owner, null)), keys.map(key -> new Lock(owner, key)));
   }
 

@@ -94,7 +94,8 @@ record SelectList(ServerReport server, ClientSession session, long wallNanos) {
 
   static GtidSet gtids(String text) {
     try {
-      return GtidSet.parse(text);
+      return GtidSet.parse(
+          text.toLowerCase(Locale.ROOT).replaceAll("^[\\s,]++|(?<![\\s,])[\\s,]++$", ""));
     } catch (IllegalArgumentException e) {
       throw StatementException.error(1772, "Malformed GTID set specification '" + text + "'.");
     }
@@ -108,8 +109,7 @@ record SelectList(ServerReport server, ClientSession session, long wallNanos) {
       case "user/0", "current_user/0" -> "root@localhost";
       case "connection_id/0" -> ProcessList.ownId(server);
       case "database/0" -> "app";
-      case "gtid_subset/2" ->
-          gtids(arguments.get(1)).containsAll(gtids(arguments.get(0))) ? 1 : 0;
+      case "gtid_subset/2" -> gtids(arguments.get(1)).containsAll(gtids(arguments.get(0))) ? 1 : 0;
       case "gtid_subtract/2" ->
           ReplicaColumns.text(gtids(arguments.get(0)).minus(gtids(arguments.get(1))));
       default ->

@@ -2,18 +2,18 @@ package dev.skew.system.mysql;
 
 import dev.skew.observe.log.LogRecord;
 import dev.skew.rehearse.monitor.Premises;
+import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.world.host.OperatingSystem;
+import dev.skew.world.replica.LogPosition;
 import dev.skew.world.replica.ServerVariable;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import dev.skew.rehearse.shell.Call;
-import dev.skew.rehearse.shell.FileException;
-import dev.skew.rehearse.shell.Turn;
-import dev.skew.world.replica.LogPosition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -77,6 +77,7 @@ record ServerFiles(Hosts hosts) implements FileSource {
                 "\"%s\": {\"Value\": \"%s\"}"
                     .formatted(
                         each.getKey().label(), VariableTables.text(each.getKey(), each.getValue())))
-        .collect(Collectors.joining(", ", "{\"Version\": 2, \"mysql_dynamic_variables\": {", "}}\n"));
+        .collect(
+            Collectors.joining(", ", "{\"Version\": 2, \"mysql_dynamic_variables\": {", "}}\n"));
   }
 }

@@ -73,7 +73,9 @@ final class ServerTable<T> {
         .formatted(
             name,
             IntStream.range(0, read.size())
-                .mapToObj(i -> "col" + i + "::" + read.get(i).type() + " AS \"" + read.get(i).name() + '"')
+                .mapToObj(
+                    i ->
+                        "col" + i + "::" + read.get(i).type() + " AS \"" + read.get(i).name() + '"')
                 .collect(Collectors.joining(", ")),
             values.stream().map(ServerTable::tuple).collect(Collectors.joining(", ")),
             rows.size());

@@ -34,7 +34,9 @@ record ServerTables(OwnSession own, ServerReport server, long wallNanos) {
               table(PS + "data_locks", t -> t.rowLocks().dataLocks()),
               table(PS + "data_lock_waits", t -> t.rowLocks().dataLockWaits()),
               table(PS + "metadata_locks", t -> new MetadataLocks(t.server).metadataLocks()),
-              table(PS + "global_status", t -> t.variables().readings(GlobalStatus.READINGS.of(t.server))),
+              table(
+                  PS + "global_status",
+                  t -> t.variables().readings(GlobalStatus.READINGS.of(t.server))),
               table(
                   PS + "global_variables",
                   t -> t.variables().readings(GlobalVariables.READINGS.of(t.server))),
@@ -64,6 +66,9 @@ record ServerTables(OwnSession own, ServerReport server, long wallNanos) {
           "\\b(?:(?<=from\\s)kv|" + String.join("|", CATALOG.keySet()).replace(".", "\\.") + ")\\b",
           Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern STRING_OR_NAME =
+      Pattern.compile("'[^']*+'|\"[^\"]*+\"|(" + NAMES.pattern() + ")", Pattern.CASE_INSENSITIVE);
+
   private static Map.Entry<String, Function<ServerTables, ServerTable<?>>> table(
       String name, Function<ServerTables, ServerTable<?>> contents) {
     return entry(name, contents);
@@ -74,19 +79,31 @@ record ServerTables(OwnSession own, ServerReport server, long wallNanos) {
   }
 
   static boolean readsData(String query) {
-    return NAMES.matcher(query).results().anyMatch(name -> bare(name.group()).equals("kv"));
+    return namesIn(query).containsKey("kv");
+  }
+
+  /** The tables of a query, by their names without the schema. */
+  private static Map<String, String> namesIn(String query) {
+    Map<String, String> named = new TreeMap<>();
+    STRING_OR_NAME
+        .matcher(query)
+        .results()
+        .filter(each -> each.group(1) != null)
+        .forEach(name -> named.put(bare(name.group()), name.group()));
+    return named;
   }
 
   /** Rewrites the caller's query so that it carries its tables, for the shell's SQL engine. */
   String inline(SelectList values) {
     String query = new SqlDialect(values).translate(own.statement());
-    Map<String, String> named = new TreeMap<>();
-    NAMES.matcher(query).results().forEach(name -> named.put(bare(name.group()), name.group()));
-    return named.entrySet().stream()
-        .map(each -> contents(each.getValue()).definition(each.getKey(), query))
-        .collect(
-            Collectors.joining(
-                ", ", "WITH ", "\n" + NAMES.matcher(query).replaceAll(name -> bare(name.group()))));
+    String tables =
+        namesIn(query).entrySet().stream()
+            .map(each -> contents(each.getValue()).definition(each.getKey(), query))
+            .collect(Collectors.joining(", "));
+    return (tables.isEmpty() ? "" : "WITH " + tables + "\n")
+        + STRING_OR_NAME
+            .matcher(query)
+            .replaceAll(each -> each.group(1) == null ? "$0" : bare(each.group()));
   }
 
   private ServerTable<?> contents(String name) {

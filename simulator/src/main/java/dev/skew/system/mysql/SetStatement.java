@@ -8,18 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code SET}, of one or more variables. No global one is set unless all are valid. */
 record SetStatement(Hosts hosts, ClientSession session) {
 
   private static final String SCOPE = "(global|persist|persist_only|session|local)";
   private static final Pattern ASSIGNMENT =
-      Pattern.compile(
-          "(?is)(?:" + SCOPE + "\\s+|@@(?:" + SCOPE + "\\.)?)?(\\w+)\\s*:?=\\s*(.+)");
+      Pattern.compile("(?is)(?:" + SCOPE + "\\s+|@@(?:" + SCOPE + "\\.)?)?(\\w+)\\s*:?=\\s*(.+)");
 
   private static final String SKIP_COUNTER = "sql_(slave|replica)_skip_counter";
   private static final String DONORS = "clone_valid_donor_list";
@@ -88,7 +87,8 @@ record SetStatement(Hosts hosts, ClientSession session) {
   private void setSession(String name, String value) {
     switch (name) {
       case "sql_log_bin" -> session.setLogged(isOn(name, value));
-      case "gtid_next" -> session.setNextGtid(value.equalsIgnoreCase("automatic") ? null : gtid(value));
+      case "gtid_next" ->
+          session.setNextGtid(value.equalsIgnoreCase("automatic") ? null : gtid(value));
       case "lock_wait_timeout" ->
           session.setLockWaitSeconds(number(ServerVariable.LOCK_WAIT_TIMEOUT, value));
       default ->
@@ -111,7 +111,8 @@ record SetStatement(Hosts hosts, ClientSession session) {
       throw StatementException.error(1774, "Malformed GTID specification '" + value + "'.");
     }
     int colon = gtid.indexOf(':');
-    return SourceStatements.serverNamed(hosts, gtid.substring(0, colon)).id() + gtid.substring(colon);
+    return SourceStatements.serverNamed(hosts, gtid.substring(0, colon)).id()
+        + gtid.substring(colon);
   }
 
   private List<String> global(String scope, String name, String value, ServerReport server) {
@@ -141,7 +142,8 @@ record SetStatement(Hosts hosts, ClientSession session) {
     long number = variable.isSwitch() ? (isOn(name, value) ? 1 : 0) : number(variable, value);
     return List.of(
         "mysql set-global --variable %s --value %s%s"
-            .formatted(variable.label(), number, isGlobal ? "" : " --scope " + scope.replace('_', '-')));
+            .formatted(
+                variable.label(), number, isGlobal ? "" : " --scope " + scope.replace('_', '-')));
   }
 
   private static StatementException unsupported(String name) {
@@ -226,6 +228,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
     return Optional.of(
         variable.isSwitch()
             ? (isOn(variable.label(), value) ? 1L : 0L)
-            : MysqlActs.clamp(value, variable.min(), Math.min(variable.max(), MysqlActs.MAX_COUNT)));
+            : MysqlActs.clamp(
+                value, variable.min(), Math.min(variable.max(), MysqlActs.MAX_COUNT)));
   }
 }

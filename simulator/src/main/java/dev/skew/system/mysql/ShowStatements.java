@@ -1,8 +1,8 @@
 package dev.skew.system.mysql;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Queries;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
@@ -11,7 +11,6 @@ import dev.skew.world.replica.ServerThread;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import dev.skew.kernel.SimTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -38,8 +37,10 @@ record ShowStatements(
         StatementForm.of("show warnings", (typed, server) -> warnings()),
         StatementForm.of("show plugins", (typed, server) -> plugins(server)),
         StatementForm.of("show engine innodb status", (typed, server) -> innodbStatus(server)),
-        StatementForm.of("show (?:binary|master) logs", (typed, server) -> ofLog(server, this::binaryLogs)),
-        StatementForm.of("show (?:binary log|master) status", (typed, server) -> ofLog(server, this::logStatus)),
+        StatementForm.of(
+            "show (?:binary|master) logs", (typed, server) -> ofLog(server, this::binaryLogs)),
+        StatementForm.of(
+            "show (?:binary log|master) status", (typed, server) -> ofLog(server, this::logStatus)),
         StatementForm.of(
             "show (?:global )?status" + LIKE,
             (typed, server) -> list(GlobalStatus.READINGS.of(server), typed.group(1), server)),
@@ -136,7 +137,9 @@ record ShowStatements(
   }
 
   private Turn innodbStatus(ServerReport server) {
-    String status = new InnodbStatus(server).text(connection.hosts().premises().dateNanos(server.node().self()));
+    String status =
+        new InnodbStatus(server)
+            .text(connection.hosts().premises().dateNanos(server.node().self()));
     SystemTable result =
         new SystemTable(List.of("Type", "Name", "Status"), List.of(row("InnoDB", "", status)));
     return Turn.done(new ShellAnswer(format.multiline().text(result), InnodbStatus.NOTE, 0));
@@ -157,7 +160,13 @@ record ShowStatements(
     LogPosition end = server.view().logPosition();
     return print(
         List.of("File", "Position", "Binlog_Do_DB", "Binlog_Ignore_DB", "Executed_Gtid_Set"),
-        Stream.of(row(end.fileName(), end.offset(), "", "", ReplicaColumns.text(server.node().executed()))));
+        Stream.of(
+            row(
+                end.fileName(),
+                end.offset(),
+                "",
+                "",
+                ReplicaColumns.text(server.node().executed()))));
   }
 
   private Turn list(List<Reading> readings, @Nullable String like, ServerReport server) {
@@ -183,7 +192,10 @@ record ShowStatements(
             .map(SqlScript::unquote)
             .toList();
     List<Reading> all =
-        (typed.group(2).equalsIgnoreCase("status") ? GlobalStatus.READINGS : GlobalVariables.READINGS).of(server);
+        (typed.group(2).equalsIgnoreCase("status")
+                ? GlobalStatus.READINGS
+                : GlobalVariables.READINGS)
+            .of(server);
     return list(
         all.stream()
             .filter(each -> names.stream().anyMatch(each.name()::equalsIgnoreCase))
@@ -244,7 +256,8 @@ record ShowStatements(
   }
 
   private SelectList values(ServerReport server) {
-    return new SelectList(server, session, connection.hosts().premises().dateNanos(server.node().self()));
+    return new SelectList(
+        server, session, connection.hosts().premises().dateNanos(server.node().self()));
   }
 
   /** Runs a query in the shell's SQL engine, and prints the result as the client does. */

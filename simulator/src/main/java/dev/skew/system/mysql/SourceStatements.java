@@ -2,7 +2,6 @@ package dev.skew.system.mysql;
 
 import static dev.skew.system.mysql.MysqlActs.act;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
@@ -10,15 +9,9 @@ import dev.skew.world.replica.CloneStatus;
 import dev.skew.world.replica.GtidSet;
 import dev.skew.world.replica.SqlError;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The statements of a manual failover and of re-seeding a server. */
@@ -28,7 +21,9 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
 
   List<StatementForm> forms() {
     return List.of(
-        StatementForm.of("change (?:replication source|master) to (.*?)" + CHANNEL, new ChangeSourceStatement(connection.hosts(), session)::run),
+        StatementForm.of(
+            "change (?:replication source|master) to (.*?)" + CHANNEL,
+            new ChangeSourceStatement(connection.hosts(), session)::run),
         StatementForm.of(
             "reset (?:replica|slave)( all)?" + CHANNEL,
             (typed, server) ->
@@ -85,9 +80,7 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
             : Optional.empty();
     if (status.isPresent() && status.get().state() != CloneStatus.State.IN_PROGRESS) {
       SqlError error = status.get().error();
-      return error.code() == 0
-          ? Turn.print("")
-          : MysqlActs.failure(error);
+      return error.code() == 0 ? Turn.print("") : MysqlActs.failure(error);
     }
     return polls == MysqlConnection.MAX_POLLS
         ? Turn.fail(1, MysqlConnection.LOST)
@@ -101,9 +94,11 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
       throw StatementException.unsupported("the timeout must be whole seconds, at most 600");
     }
     GtidSet wanted =
-        SelectList.gtids(String.valueOf(new SelectList(server, session, 0).value(arguments.get(0), 0)));
+        SelectList.gtids(
+            String.valueOf(new SelectList(server, session, 0).value(arguments.get(0), 0)));
     int polls = Integer.parseInt(timeout) * 4;
-    return awaitGtids(typed.group(1), wanted, polls == 0 ? MysqlConnection.MAX_POLLS : polls, polls > 0);
+    return awaitGtids(
+        typed.group(1), wanted, polls == 0 ? MysqlConnection.MAX_POLLS : polls, polls > 0);
   }
 
   private Turn awaitGtids(String column, GtidSet wanted, int polls, boolean hasTimeout) {
@@ -118,7 +113,8 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
           ? print(column, 1)
           : Turn.fail(1, "ERROR: still waiting after 10 minutes; give a timeout");
     }
-    return new Turn.Sleep(MysqlConnection.POLL, () -> awaitGtids(column, wanted, polls - 1, hasTimeout));
+    return new Turn.Sleep(
+        MysqlConnection.POLL, () -> awaitGtids(column, wanted, polls - 1, hasTimeout));
   }
 
   private Turn sleep(Matcher typed, ServerReport server) {

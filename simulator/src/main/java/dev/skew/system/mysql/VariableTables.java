@@ -16,8 +16,7 @@ record VariableTables(ServerReport server) {
   private record Installed(String name, String type, String library) {}
 
   ServerTable<Reading> readings(List<Reading> readings) {
-    return new ServerTable<>(
-            readings.stream().sorted(Comparator.comparing(Reading::name)).toList())
+    return new ServerTable<>(readings.stream().sorted(Comparator.comparing(Reading::name)).toList())
         .text("VARIABLE_NAME", Reading::name)
         .text("VARIABLE_VALUE", each -> String.valueOf(each.value().apply(server)));
   }
@@ -62,7 +61,8 @@ record VariableTables(ServerReport server) {
     Stream<Installed> semiSync =
         Stream.of(Plugin.values())
             .filter(server.view()::hasPlugin)
-            .map(each -> new Installed(each.label(), "REPLICATION", PluginStatements.library(each)));
+            .map(
+                each -> new Installed(each.label(), "REPLICATION", PluginStatements.library(each)));
     return new ServerTable<>(
             Stream.concat(Stream.of(new Installed("clone", "CLONE", "mysql_clone.so")), semiSync)
                 .toList())

@@ -29,7 +29,9 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
     return List.of(
         StatementForm.of("insert" + ROW, (typed, server) -> write("insert", typed, 1, 2, server)),
         StatementForm.of(
-            "insert" + ROW + " on duplicate key update `?v`?\\s*=\\s*(?:values\\s*\\(\\s*`?v`?\\s*\\)|\\2)",
+            "insert"
+                + ROW
+                + " on duplicate key update `?v`?\\s*=\\s*(?:values\\s*\\(\\s*`?v`?\\s*\\)|\\2)",
             (typed, server) -> write("replace", typed, 1, 2, server)),
         StatementForm.of("replace" + ROW, (typed, server) -> write("replace", typed, 1, 2, server)),
         StatementForm.of(
@@ -110,7 +112,8 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
       throw StatementException.unsupported("ALTER TABLE needs sql_log_bin = 1");
     }
     long seconds = session.lockWaitSeconds();
-    return run("alter-table" + (seconds == 0 ? "" : " --lock-wait-timeout " + seconds + "s"), server);
+    return run(
+        "alter-table" + (seconds == 0 ? "" : " --lock-wait-timeout " + seconds + "s"), server);
   }
 
   private String logFlag() {
@@ -125,7 +128,8 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
                 sent.exitCode() != 0
                     ? Turn.done(sent)
                     : connection.await(
-                        server, now -> now.view().adminResult(ticket).map(WriteStatements::answer)));
+                        server,
+                        now -> now.view().adminResult(ticket).map(WriteStatements::answer)));
   }
 
   private static Turn answer(StatementResult result) {

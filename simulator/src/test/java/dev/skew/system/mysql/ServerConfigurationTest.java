@@ -16,15 +16,18 @@ class ServerConfigurationTest {
     try (MysqlDesk desk = new MysqlDesk("")) {
       desk.type("ssh mysql-1 'echo max-connections = 200 | sudo tee -a " + FILE + "'");
       assertThat(desk.sql(1, SOURCE)).isEqualTo("151\tCOMPILED");
-      assertThat(desk.sql(1, "SET GLOBAL max_connections = 300; " + SOURCE)).isEqualTo("300\tDYNAMIC");
+      assertThat(desk.sql(1, "SET GLOBAL max_connections = 300; " + SOURCE))
+          .isEqualTo("300\tDYNAMIC");
       desk.restart(1);
-      assertThat(desk.sql(1, "SET PERSIST_ONLY max_connections = 400; " + SOURCE)).isEqualTo("200\tGLOBAL");
+      assertThat(desk.sql(1, "SET PERSIST_ONLY max_connections = 400; " + SOURCE))
+          .isEqualTo("200\tGLOBAL");
       desk.restart(1);
       assertThat(desk.sql(1, SOURCE)).isEqualTo("400\tPERSISTED");
       assertThat(desk.type("ssh mysql-1 sudo cat /var/lib/mysql/mysqld-auto.cnf"))
           .contains("\"max_connections\": {\"Value\": \"400\"");
 
-      assertThat(desk.sql(1, "RESET PERSIST; SELECT * FROM performance_schema.persisted_variables")).isEmpty();
+      assertThat(desk.sql(1, "RESET PERSIST; SELECT * FROM performance_schema.persisted_variables"))
+          .isEmpty();
       assertThat(desk.sql(1, "RESET PERSIST max_connections")).startsWith("ERROR 3615");
     }
   }
@@ -46,8 +49,10 @@ class ServerConfigurationTest {
   void aChannelThatWasResetNeedsItsUserAgain() {
     try (MysqlDesk desk = new MysqlDesk("")) {
       String change = "STOP REPLICA; CHANGE REPLICATION SOURCE TO %s; START REPLICA; DO SLEEP(1)";
-      desk.sql(2, "STOP REPLICA; RESET REPLICA ALL; " + change.formatted("SOURCE_HOST = 'mysql-0'"));
-      assertThat(desk.status(2)).contains("Last_IO_Errno: 13117", "Source_User: \n", "Read_Source_Log_Pos: 4\n");
+      desk.sql(
+          2, "STOP REPLICA; RESET REPLICA ALL; " + change.formatted("SOURCE_HOST = 'mysql-0'"));
+      assertThat(desk.status(2))
+          .contains("Last_IO_Errno: 13117", "Source_User: \n", "Read_Source_Log_Pos: 4\n");
 
       desk.sql(
           2,
@@ -63,7 +68,8 @@ class ServerConfigurationTest {
   @Test
   void semiSyncHasVariablesAndSeriesOnceItsPluginIsInstalled() {
     try (MysqlDesk desk = new MysqlDesk("")) {
-      String enable = "SET GLOBAL rpl_semi_sync_source_enabled = 1, rpl_semi_sync_source_timeout = 500";
+      String enable =
+          "SET GLOBAL rpl_semi_sync_source_enabled = 1, rpl_semi_sync_source_timeout = 500";
       assertThat(desk.sql(0, enable)).startsWith("ERROR 1193");
 
       desk.sql(0, "INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so'; " + enable);
@@ -72,7 +78,8 @@ class ServerConfigurationTest {
       assertThat(desk.sql(0, "SHOW STATUS LIKE 'Rpl_semi_sync_source_%'").lines())
           .hasSize(14)
           .contains("Rpl_semi_sync_source_status\tOFF", "Rpl_semi_sync_source_no_times\t1");
-      assertThat(desk.type("promql mysql_global_status_rpl_semi_sync_source_status")).matches(".*mysql-0.* => 0");
+      assertThat(desk.type("promql mysql_global_status_rpl_semi_sync_source_status"))
+          .matches(".*mysql-0.* => 0");
       assertThat(desk.errorLog(0)).contains("[Warning] [MY-011153]");
     }
   }
@@ -83,11 +90,16 @@ class ServerConfigurationTest {
       desk.sql(0, "FLUSH LOGS; FLUSH LOGS");
       desk.type("chaos node disk --fault full --nodes mysql-0; sleep 2");
 
-      assertThat(desk.type("timeout 3 mysql -h mysql-0 -e 'PURGE BINARY LOGS BEFORE NOW()'; echo $?")).isEqualTo("124");
+      assertThat(
+              desk.type("timeout 3 mysql -h mysql-0 -e 'PURGE BINARY LOGS BEFORE NOW()'; echo $?"))
+          .isEqualTo("124");
       assertThat(desk.sql(0, "SET PERSIST max_connections = 9")).startsWith("ERROR 3549");
       assertThat(desk.errorLog(0)).contains("Disk is full writing './binlog.000003'");
-      assertThat(desk.type("ssh mysql-0 sudo rm /var/lib/mysql/binlog.000002")).contains("only the oldest");
-      assertThat(desk.type("ssh mysql-0 'sudo rm /var/lib/mysql/binlog.000001; sudo ls /var/lib/mysql'"))
+      assertThat(desk.type("ssh mysql-0 sudo rm /var/lib/mysql/binlog.000002"))
+          .contains("only the oldest");
+      assertThat(
+              desk.type(
+                  "ssh mysql-0 'sudo rm /var/lib/mysql/binlog.000001; sudo ls /var/lib/mysql'"))
           .contains("binlog.000002")
           .doesNotContain("binlog.000001");
     }

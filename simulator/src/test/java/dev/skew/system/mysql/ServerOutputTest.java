@@ -34,11 +34,14 @@ class ServerOutputTest {
 
     String error =
         "Error reconnecting to source 'repl@mysql-0:3306'. This was attempt 1/86400, with a delay of 60 seconds between attempts. Message: Can't connect to MySQL server on 'mysql-0:3306' (111)";
-    assertThat(desk.status(1)).contains(error).containsPattern("IO_Error_Timestamp: \\d{6} \\d\\d:");
+    assertThat(desk.status(1))
+        .contains(error)
+        .containsPattern("IO_Error_Timestamp: \\d{6} \\d\\d:");
     assertThat(desk.errorLog(1))
         .containsPattern("^\\S+\\.\\d{6}Z 0 \\[System] \\[MY-010116]")
         .containsSubsequence("[MY-010931]", "[MY-014002]", "[MY-010557]", "[MY-010897]")
-        .endsWith("[MY-010584] [Repl] Replica I/O for channel '': " + error + ", Error_code: MY-002003");
+        .endsWith(
+            "[MY-010584] [Repl] Replica I/O for channel '': " + error + ", Error_code: MY-002003");
     assertThat(desk.type("mysqladmin -h mysql-0 ping")).contains("(111)", "telnet mysql-0 3306");
   }
 
@@ -56,7 +59,14 @@ class ServerOutputTest {
         "SELECT worker_id, service_state FROM performance_schema.replication_applier_status_by_worker";
     assertThat(desk.sql(1, "SHOW PROCESSLIST").lines().map(line -> line.split("\t", -1)[1]))
         .containsExactly(
-            "event_scheduler", "system user", "system user", "system user", "system user", "system user", "system user", "root");
+            "event_scheduler",
+            "system user",
+            "system user",
+            "system user",
+            "system user",
+            "system user",
+            "system user",
+            "root");
     assertThat(desk.sql(1, "SHOW STATUS LIKE 'Threads_running'")).endsWith("\t2");
 
     desk.sql(1, "KILL 9");

@@ -21,13 +21,18 @@ class WriteStatementsTest {
   void anErrantRowStopsTheApplierUntilTheTransactionIsSkipped() {
     String insert = "INSERT INTO app.kv VALUES ('order-1', '%s')";
     assertThat(desk.sql(1, insert.formatted("replica"))).startsWith("ERROR 1290");
-    desk.sql(1, "SET GLOBAL super_read_only = OFF; SET sql_log_bin = 0; " + insert.formatted("replica"));
+    desk.sql(
+        1, "SET GLOBAL super_read_only = OFF; SET sql_log_bin = 0; " + insert.formatted("replica"));
     desk.sql(0, insert.formatted("primary") + "; DO SLEEP(1)");
     assertThat(desk.sql(0, insert.formatted("again"))).startsWith("ERROR 1062 (23000) at line 1");
-    assertThat(desk.errorLog(1)).containsSubsequence("Duplicate entry 'order-1'", "MY-001062", "MY-001756");
+    assertThat(desk.errorLog(1))
+        .containsSubsequence("Duplicate entry 'order-1'", "MY-001062", "MY-001756");
     String gtid = desk.sql(1, "SELECT applying_transaction" + WORKER);
 
-    assertThat(desk.sql(1, "SET GLOBAL sql_replica_skip_counter = 1; SHOW WARNINGS; START REPLICA; DO SLEEP(1)"))
+    assertThat(
+            desk.sql(
+                1,
+                "SET GLOBAL sql_replica_skip_counter = 1; SHOW WARNINGS; START REPLICA; DO SLEEP(1)"))
         .startsWith("Warning\t4016");
     assertThat(desk.status(1)).contains("Last_SQL_Errno: 1062", "Coordinator stopped");
     String skip = "SET gtid_next = '" + gtid + "'; BEGIN; COMMIT; ";
@@ -44,7 +49,10 @@ class WriteStatementsTest {
 
     assertThat(desk.sql(0, "REPLACE INTO kv VALUES ('a', 1)" + read)).isEqualTo("1");
     assertThat(
-            desk.sql(0, "INSERT INTO kv (k, v) VALUES ('a', 2) ON DUPLICATE KEY UPDATE v = VALUES(v)" + read))
+            desk.sql(
+                0,
+                "INSERT INTO kv (k, v) VALUES ('a', 2) ON DUPLICATE KEY UPDATE v = VALUES(v)"
+                    + read))
         .isEqualTo("2");
     assertThat(desk.sql(0, "UPDATE app.kv SET v = 'x' WHERE k = 'a'" + read)).isEqualTo("x");
     assertThat(desk.sql(0, "DELETE FROM app.kv WHERE k = 'a'" + read)).isEmpty();
@@ -69,9 +77,12 @@ class WriteStatementsTest {
 
   @Test
   void theHeartbeatOfAFormerPrimaryAgesUntilItIsDeleted() {
-    String ages = "promql 'mysql_heartbeat_now_timestamp_seconds - mysql_heartbeat_stored_timestamp_seconds > 20'";
+    String ages =
+        "promql 'mysql_heartbeat_now_timestamp_seconds - mysql_heartbeat_stored_timestamp_seconds > 20'";
     desk.type("chaos replication promote --node mysql-1; sleep 45");
-    assertThat(desk.type(ages).lines()).hasSize(3).allMatch(line -> line.contains("server_id=\"1\""));
+    assertThat(desk.type(ages).lines())
+        .hasSize(3)
+        .allMatch(line -> line.contains("server_id=\"1\""));
 
     desk.sql(1, "DELETE FROM heartbeat.heartbeat WHERE server_id <> @@server_id; DO SLEEP(16)");
 
@@ -85,13 +96,20 @@ class WriteStatementsTest {
     assertThat(desk.sql(0, alter)).isEmpty();
     desk.type("chaos mysql metadata-lock --nodes mysql-0; sleep 3");
 
+    assertThat(
+            desk.sql(
+                0,
+                "SELECT state FROM information_schema.processlist WHERE info LIKE 'ALTER%' OR info = 'app.kv'"))
+        .isEqualTo("Waiting for table metadata lock");
     assertThat(desk.sql(0, alter)).startsWith("ERROR 1205");
-    assertThat(desk.sql(0, "SET lock_wait_timeout = 1; SELECT count(*) FROM kv")).startsWith("ERROR 1205");
+    assertThat(desk.sql(0, "SET lock_wait_timeout = 1; SELECT count(*) FROM kv"))
+        .startsWith("ERROR 1205");
     assertThat(
             desk.sql(
                 0,
                 "SELECT DISTINCT lock_type, lock_status FROM performance_schema.metadata_locks ORDER BY 1"))
-        .isEqualTo("EXCLUSIVE\tPENDING\nSHARED_READ\tGRANTED\nSHARED_UPGRADABLE\tGRANTED\nSHARED_WRITE\tPENDING");
+        .isEqualTo(
+            "EXCLUSIVE\tPENDING\nSHARED_READ\tGRANTED\nSHARED_UPGRADABLE\tGRANTED\nSHARED_WRITE\tPENDING");
 
     desk.sql(
         0,
