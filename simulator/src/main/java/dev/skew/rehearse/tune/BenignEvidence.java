@@ -51,7 +51,10 @@ final class BenignEvidence {
     this.idlePeak = peak(Outcome::isIdle);
     this.unboundedEvent =
         benign.stream()
-            .filter(each -> each.event().isPresent() && runs.in(each).reading().isUnbounded())
+            .filter(each -> each.event().isPresent() && runs.in(each).reading().isWorsening())
+            .filter(
+                each ->
+                    runs.episodes(each, candidates.own()).stream().anyMatch(Episode::isUnfinished))
             .map(each -> each.sourceAt(Long.MAX_VALUE))
             .findFirst();
   }

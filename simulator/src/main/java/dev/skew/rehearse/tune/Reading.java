@@ -17,10 +17,10 @@ import java.util.Optional;
  *     there was none
  * @param pendingMillis for how long its condition was true at a stretch
  * @param isCutOff whether it was still true when a run ended
- * @param isUnbounded whether its value was then still getting worse, so that {@code worst} is no
- *     peak
+ * @param isWorsening whether its value was still getting worse at the end, so that {@code worst} is
+ *     no peak
  */
-record Reading(double worst, long pendingMillis, boolean isCutOff, boolean isUnbounded) {
+record Reading(double worst, long pendingMillis, boolean isCutOff, boolean isWorsening) {
 
   static final Reading NONE = new Reading(Double.NaN, 0, false);
 
@@ -57,7 +57,7 @@ record Reading(double worst, long pendingMillis, boolean isCutOff, boolean isUnb
     for (long began : since.values()) {
       longest = Math.max(longest, endMillis - began);
     }
-    return new Reading(worst, longest, !since.isEmpty(), !since.isEmpty() && isWorsening);
+    return new Reading(worst, longest, !since.isEmpty(), isWorsening);
   }
 
   private static double worstBetween(
@@ -113,6 +113,6 @@ record Reading(double worst, long pendingMillis, boolean isCutOff, boolean isUnb
       pending = Math.max(pending, each.pendingMillis);
       isCutOff |= each.isCutOff;
     }
-    return new Reading(worst, pending, isCutOff, readings.stream().anyMatch(Reading::isUnbounded));
+    return new Reading(worst, pending, isCutOff, readings.stream().anyMatch(Reading::isWorsening));
   }
 }
