@@ -47,6 +47,8 @@ final class ErrorLog {
     WORKER_FAILED("8 [ERROR] [MY-010584] [Repl] Replica SQL for channel '': %s"),
     COORDINATOR_STOPPED(
         "7 [Warning] [MY-010584] [Repl] Replica SQL for channel '': ... The replica coordinator and worker threads are stopped, possibly leaving data in inconsistent state. A restart should restore consistency automatically, although using non-transactional storage for data or info tables or DDL queries could lead to problems. In such cases you have to examine your data (see documentation for details). Error_code: MY-001756"),
+    PURGED(
+        "0 [Warning] [MY-011809] [Server] Cannot replicate to server with server_uuid='%s' because the present server has purged required binary logs. The connecting server needs to replicate the missing transactions from elsewhere, or be replaced by a new server created from a more recent backup. To prevent this error in the future, consider increasing the binary log expiration period on the present server. The missing transactions are '%s'."),
     SEMI_SYNC_TIMEOUT(
         "0 [Warning] [MY-011153] [Repl] Timeout waiting for reply of binlog (file: %s, pos: %s), semi-sync up to file %s, position %s."),
     DISK_FULL(
@@ -140,6 +142,9 @@ final class ErrorLog {
   private static List<String> ofOthers(TraceEvent event) {
     if (event instanceof ReplicaEvent.WorkerFailed failed) {
       return List.of(Message.WORKER_FAILED.with(withCode(failed.error())));
+    }
+    if (event instanceof ReplicaEvent.TransactionsMissing gap) {
+      return List.of(Message.PURGED.with(gap.replica(), gap.missing().text()));
     }
     if (event instanceof ReplicaEvent.Followed followed) {
       return List.of(Message.SOURCE_CHANGED.with(name(followed.former()), followed.source()));

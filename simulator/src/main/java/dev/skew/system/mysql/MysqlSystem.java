@@ -109,6 +109,7 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
             "variable-persisted node variable value",
             "account-lock-set node user locked",
             "replica-connect-failed node source code",
+            "replica-transactions-missing node replica",
             "replica-worker-failed node code",
             "semi-sync-switched node on",
             "alter-table-ended node code",

@@ -91,6 +91,10 @@ final class ReplicaLines {
     if (event instanceof ReplicaEvent.ConnectFailed failed) {
       return line(event, Level.ERROR, failed.error().text());
     }
+    if (event instanceof ReplicaEvent.TransactionsMissing gap) {
+      return line(
+          event, Level.WARN, gap.replica() + " needs the purged transactions " + gap.missing());
+    }
     if (event instanceof ReplicaEvent.WorkerFailed failed) {
       return line(event, Level.ERROR, failed.error().text());
     }

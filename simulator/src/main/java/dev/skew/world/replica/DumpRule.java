@@ -52,7 +52,8 @@ final class DumpRule {
 
   void onRequest(NodeId replica, DumpRequest request) {
     close(replica, true);
-    Optional<SqlError> refusal = authenticate(replica, request.channel()).or(() -> refuse(request));
+    Optional<SqlError> refusal =
+        authenticate(replica, request.channel()).or(() -> refuse(replica, request));
     if (refusal.isPresent()) {
       context.send(replica, new ReplicaMessage.DumpRefused(request.session(), refusal.get()));
       return;
@@ -167,12 +168,17 @@ final class DumpRule {
   }
 
   /** A request by position is not checked against GTIDs, so it can miss purged transactions. */
-  private Optional<SqlError> refuse(DumpRequest request) {
+  private Optional<SqlError> refuse(NodeId replica, DumpRequest request) {
     if (request.from() != null) {
       return state.log.refuse(request.from());
     }
     GtidSet had = request.had();
     if (!had.containsAll(state.log.purged())) {
+      if (request.channel().autoPosition() && !context.settings.server().legacyProtocol()) {
+        context.note(
+            new ReplicaEvent.TransactionsMissing(
+                context.self, replica, state.log.purged().minus(had)));
+      }
       return Optional.of(
           request.channel().autoPosition()
               ? SqlError.purged(had, state.log.purged())

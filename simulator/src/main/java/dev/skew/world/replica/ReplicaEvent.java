@@ -381,6 +381,19 @@ public sealed interface ReplicaEvent extends TraceEvent {
     }
   }
 
+  /** A source has refused a replica that needs purged transactions. */
+  record TransactionsMissing(NodeId node, NodeId replica, GtidSet missing) implements ReplicaEvent {
+    @Override
+    public String kind() {
+      return "replica-transactions-missing";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("replica", replica.name());
+    }
+  }
+
   /** A worker could not apply a transaction, which stops the applier. */
   record WorkerFailed(NodeId node, SqlError error) implements ReplicaEvent {
     @Override
