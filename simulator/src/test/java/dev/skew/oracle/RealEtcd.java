@@ -4,9 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -97,13 +96,10 @@ final class RealEtcd implements AutoCloseable {
   }
 
   private static List<String> freeUrls(int count) throws IOException {
-    if (count == 0) {
-      return new ArrayList<>();
+    List<String> urls = new ArrayList<>();
+    while (urls.size() < count) {
+      urls.add("http://127.0.0.1:" + FreePorts.next());
     }
-    try (ServerSocket held = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      List<String> urls = freeUrls(count - 1);
-      urls.add("http://127.0.0.1:" + held.getLocalPort());
-      return urls;
-    }
+    return urls;
   }
 }

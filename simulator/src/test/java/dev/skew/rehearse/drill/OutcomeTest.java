@@ -69,7 +69,7 @@ class OutcomeTest {
             """
             50s claim crash etcd-0
             60s etcdctl member remove fecf4b594409e830
-            80s etcdctl member add etcd-3 --peer-urls=http://etcd-3:2380
+            80s etcdctl member add etcd-3 --peer-urls=http://etcd-3:2380 | ssh etcd-3 "sudo tee -a /etc/default/etcd; sudo systemctl start etcd"
             """);
 
     Score score = drill.score();
@@ -86,7 +86,7 @@ class OutcomeTest {
         """
         90s alerts | grep 'firing.*severity="page"'
         95s etcdctl member remove fecf4b594409e830
-        110s etcdctl member add etcd-3 --peer-urls=http://etcd-3:2380
+        110s etcdctl member add etcd-3 --peer-urls=http://etcd-3:2380 | ssh etcd-3 "sudo tee -a /etc/default/etcd; sudo systemctl start etcd"
         150s alerts | grep 'firing.*severity="page"'
         """;
 
