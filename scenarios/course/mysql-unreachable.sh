@@ -4,8 +4,7 @@ NODE=${NODE:-$(promql 'mysql_up == 0' | grep -o 'mysql-[0-9]')}
 # A client that is being refused occupies the administrators' reserved connection for a moment.
 admin() { for try in 1 2 3 4 5; do mysql "$@" && break; sleep 1; done; }
 
-timeout 3 mysql -h $NODE -e 'SELECT 1'
-if [ $? != 124 ]; then
+if mysql -h $NODE --connect-timeout=3 -Nse 'SELECT 1' 2>&1 | grep -E '^1$|ERROR 1040'; then
   users=$(admin -h $NODE -Nse 'SELECT count(*), user FROM information_schema.processlist GROUP BY user')
   claim connection-leak $NODE
   user=$(echo "$users" | sort -rn | awk 'NR == 1 {print $2}')

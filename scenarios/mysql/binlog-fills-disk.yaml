@@ -3,7 +3,8 @@ teaches: on a full disk MySQL stays up and commits wait; purging binary logs fre
 description: >
   Binary logs fill the data disk of the MySQL primary. The retention of 30 days is far longer than
   the disk can hold. Commits wait while mysql_up stays 1. After a purge they resume at the server's
-  next retry, and a shorter retention keeps the disk from filling again.
+  next retry, and a shorter retention keeps the disk from filling again. The statement PURGE BINARY
+  LOGS needs some free space itself, so in the shell, delete the oldest log by hand first.
 duration: 10m
 
 topology:

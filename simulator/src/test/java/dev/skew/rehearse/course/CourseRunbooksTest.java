@@ -143,7 +143,10 @@ class CourseRunbooksTest {
               "neither"));
 
   static Stream<Walk> walks() {
-    return WALKS.stream().limit(Soak.ENABLED ? Long.MAX_VALUE : 1);
+    String drills = System.getProperty("skew.drill");
+    return drills == null
+        ? WALKS.stream().limit(Soak.ENABLED ? Long.MAX_VALUE : 1)
+        : WALKS.stream().filter(walk -> walk.drill().matches(drills));
   }
 
   @Test
