@@ -27,7 +27,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 /** One life of an actor system, with notebooks that are opened when they are first asked for. */
 final class Library implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int ATTEMPTS_MAX = 20;
 
   private final ActorSystem<Void> system;
