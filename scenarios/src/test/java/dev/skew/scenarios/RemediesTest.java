@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** No shipped scenario ends well without what its operators do. */
+/** No shipped scenario ends well without its remedies. Only the soak profile tries all of them. */
 @Execution(ExecutionMode.CONCURRENT)
 class RemediesTest {
 
@@ -46,19 +46,20 @@ class RemediesTest {
         .flatMap(
             file ->
                 IntStream.range(0, Catalog.read(file).remedies().size())
-                    .mapToObj(remedy -> Arguments.of(file, remedy)));
+                    .mapToObj(remedy -> Arguments.of(file, remedy)))
+        .limit(PinnedRun.SOAK ? Long.MAX_VALUE : 1);
   }
 
-  /** In an unsafe scenario it is the damage that is expected. Only the soak profile tries all. */
+  /** In an unsafe scenario it is the damage that is expected. */
   static Stream<Arguments> remedies() throws IOException {
     return Catalog.files().stream()
         .filter(file -> !file.startsWith("unsafe"))
-        .filter(file -> PinnedRun.SOAK || file.endsWith("gitlab-2017.yaml"))
         .flatMap(
             file ->
                 Catalog.read(file).timeline().stream()
                     .filter(RemediesTest::isRemedy)
-                    .map(entry -> Arguments.of(file, entry.id())));
+                    .map(entry -> Arguments.of(file, entry.id())))
+        .limit(PinnedRun.SOAK ? Long.MAX_VALUE : 1);
   }
 
   private static boolean isRemedy(TimelineEntry entry) {
