@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The tables of a sandbox at one instant, to be asked in SQL. Each query gets a fresh DuckDB
  * database in a child process, with a copy of the tables that it reads.
  */
-public final class SqlDatabase implements AutoCloseable {
+public final class SqlDatabase {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -213,8 +213,4 @@ public final class SqlDatabase implements AutoCloseable {
     }
     return tree;
   }
-
-  /** Nothing is held between queries. */
-  @Override
-  public void close() {}
 }

@@ -243,8 +243,9 @@ final class Evidence {
 
   private OptionalLong ask(String query, long fromNanos) throws UnjudgedException {
     List<String> values = query.contains("?") ? List.of(date(fromNanos)) : List.of();
-    try (SqlDatabase database =
-        new SqlDatabase(site.copies(), site.nowNanos(), LIMITS, Optional.empty())) {
+    SqlDatabase database =
+        new SqlDatabase(site.copies(), site.nowNanos(), LIMITS, Optional.empty());
+    try {
       SqlAnswer answer = database.ask(query, values);
       Object since = answer.rows().isEmpty() ? null : answer.rows().get(0).get(0);
       return since == null ? OptionalLong.empty() : OptionalLong.of(nanosOf(since.toString()));

@@ -329,8 +329,9 @@ final class ObservationEndpoints {
 
   private HttpResponse ask(Site site, Question question) {
     List<String> values = question.values() == null ? List.of() : question.values();
-    try (SqlDatabase database =
-        new SqlDatabase(site.tables(), site.dateNanos(), limits, Optional.empty())) {
+    SqlDatabase database =
+        new SqlDatabase(site.tables(), site.dateNanos(), limits, Optional.empty());
+    try {
       SqlAnswer answer = database.ask(String.valueOf(question.query()), values);
       return Bodies.json(json -> SqlJson.write(json, answer));
     } catch (SqlQueryException e) {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,11 +57,6 @@ class SqlDatabaseTest {
   static void open() {
     Path export = folder.resolve("it's.csv");
     database = new SqlDatabase(List.of(new Writes(0)), NOON, SMALL, Optional.of(export));
-  }
-
-  @AfterAll
-  static void close() {
-    database.close();
   }
 
   @ParameterizedTest
@@ -209,11 +203,9 @@ class SqlDatabaseTest {
 
   @Test
   void whoeverReadsATableThatLostRowsIsTold() throws SqlQueryException {
-    try (SqlDatabase cut =
-        new SqlDatabase(List.of(new Writes(1200)), NOON, SMALL, Optional.empty())) {
-      assertThat(cut.ask("SELECT count(*) FROM Writes", List.of()).hints())
-          .containsExactly("retention dropped the oldest rows of writes (1,200 dropped)");
-    }
+    SqlDatabase cut = new SqlDatabase(List.of(new Writes(1200)), NOON, SMALL, Optional.empty());
+    assertThat(cut.ask("SELECT count(*) FROM Writes", List.of()).hints())
+        .containsExactly("retention dropped the oldest rows of writes (1,200 dropped)");
   }
 
   @Test

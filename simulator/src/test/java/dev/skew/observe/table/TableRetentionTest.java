@@ -30,16 +30,14 @@ class TableRetentionTest {
     Table copy = RowStore.copyOf(store);
     fill(store, 10_000);
 
-    try (SqlDatabase database =
-        new SqlDatabase(List.of(copy), 0, SqlLimits.STANDARD, Optional.empty())) {
-      SqlAnswer answer =
-          database.ask(
-              "SELECT count(*), min(n), max(n) FROM things WHERE name = 'row-' || (n % 300)",
-              List.of());
-      assertThat(answer.rows().toString()).isEqualTo("[[5000, 7345, 12344]]");
-      assertThat(answer.hints())
-          .containsExactly("retention dropped the oldest rows of things (7,345 dropped)");
-    }
+    SqlDatabase database = new SqlDatabase(List.of(copy), 0, SqlLimits.STANDARD, Optional.empty());
+    SqlAnswer answer =
+        database.ask(
+            "SELECT count(*), min(n), max(n) FROM things WHERE name = 'row-' || (n % 300)",
+            List.of());
+    assertThat(answer.rows().toString()).isEqualTo("[[5000, 7345, 12344]]");
+    assertThat(answer.hints())
+        .containsExactly("retention dropped the oldest rows of things (7,345 dropped)");
   }
 
   @Test

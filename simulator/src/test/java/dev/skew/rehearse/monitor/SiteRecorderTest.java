@@ -14,7 +14,6 @@ import dev.skew.rehearse.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -72,11 +71,6 @@ class SiteRecorderTest {
     database =
         new SqlDatabase(
             recorder.tables(), recorder.nowNanos(), SqlLimits.STANDARD, Optional.empty());
-  }
-
-  @AfterAll
-  void close() {
-    database.close();
   }
 
   @Test

@@ -23,7 +23,6 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -58,11 +57,6 @@ class SqlGuideTest {
         queries.put(found.group(2), scenario);
       }
     }
-  }
-
-  @AfterAll
-  void close() {
-    databases.values().forEach(SqlDatabase::close);
   }
 
   /** Three minutes are enough for either. */

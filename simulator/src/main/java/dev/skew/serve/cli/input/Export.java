@@ -102,7 +102,8 @@ public record Export(Form form, Optional<Path> file) {
 
   private static void writeTable(TimeSeriesStore series, Path target) throws BadInputException {
     List<Table> tables = List.of(new SampleTable(series));
-    try (SqlDatabase database = new SqlDatabase(tables, 0, LIMITS, Optional.of(target))) {
+    SqlDatabase database = new SqlDatabase(tables, 0, LIMITS, Optional.of(target));
+    try {
       database.export(ALL_SAMPLES, List.of());
     } catch (SqlQueryException e) {
       throw new BadInputException(target + ": cannot be written: " + e.getMessage());

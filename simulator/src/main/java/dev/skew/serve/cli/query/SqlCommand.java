@@ -92,12 +92,13 @@ public final class SqlCommand implements Callable<Integer> {
     WhichRun.observe(input, recorder, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
-    try (SqlDatabase database =
+    SqlDatabase database =
         new SqlDatabase(
             recorder.tables(),
             recorder.nowNanos(),
             SqlLimits.STANDARD,
-            Optional.ofNullable(export))) {
+            Optional.ofNullable(export));
+    try {
       answer(database, question);
     } catch (SqlQueryException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
