@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills a server at random instants while people work with it. {@code -Dskew.kills=100} makes it as
  * many times, with new sandboxes after each ten: whoever comes back lives through all it has lived.
  */
-@Order(3)
 class KilledServerTest {
 
   private static final String SCENARIO =

@@ -84,7 +84,9 @@ final class Library implements AutoCloseable {
     }
   }
 
-  /** Tries until it is acknowledged. Each attempt waits longer, so that slow writes do not pile up. */
+  /**
+   * Tries until it is acknowledged. Each attempt waits longer, so that slow writes do not pile up.
+   */
   void insist(String notebook, Integer... numbers) {
     int attempts = 1;
     while (!isAcknowledgedWithin(attempts, notebook, numbers)) {

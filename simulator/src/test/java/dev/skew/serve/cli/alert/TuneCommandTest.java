@@ -83,7 +83,16 @@ class TuneCommandTest {
 
   @Test
   void aFileThatMissesWhatIsRequiredFails() throws IOException {
-    Answer answer = tune(RULES, "--seeds", "1..2", "--routine=off", "--format", "junit", "--require", "recall>=95%");
+    Answer answer =
+        tune(
+            RULES,
+            "--seeds",
+            "1..2",
+            "--routine=off",
+            "--format",
+            "junit",
+            "--require",
+            "recall>=95%");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out()).contains("recall&gt;=95% for clock-skew", "failures=\"2\"");
@@ -117,7 +126,13 @@ class TuneCommandTest {
     Path old = written("old.yml", RULES);
 
     Answer answer =
-        tune(RULES.replace("5m", "30s"), "--seeds", "1..4", "--routine=off", "--against", old.toString());
+        tune(
+            RULES.replace("5m", "30s"),
+            "--seeds",
+            "1..4",
+            "--routine=off",
+            "--against",
+            old.toString());
 
     assertThat(answer.out()).contains("4 of 4, was 0");
   }
