@@ -9,6 +9,7 @@ import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.ReplicaThread;
 import dev.skew.world.replica.SqlError;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -33,6 +34,10 @@ final class ErrorLog {
     START("0 [System] [MY-010116] [Server] /usr/sbin/mysqld (mysqld %s) starting as process %s"),
     INNODB_STARTED("1 [System] [MY-013576] [InnoDB] InnoDB initialization has started."),
     INNODB_ENDED("1 [System] [MY-013577] [InnoDB] InnoDB initialization has ended."),
+    RECOVERING("0 [System] [MY-010229] [Server] Starting XA crash recovery..."),
+    RECOVERED("0 [System] [MY-010232] [Server] XA crash recovery finished."),
+    SHUT_DOWN(
+        "0 [System] [MY-010910] [Server] /usr/sbin/mysqld: Shutdown complete (mysqld %s)  Skew."),
     READY(
         "0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '%s'  socket: '/var/run/mysqld/mysqld.sock'  port: 3306  Skew."),
     OTHER("0 [ERROR] [MY-000000] [Server] %s"),
@@ -67,11 +72,14 @@ final class ErrorLog {
     }
   }
 
-  private final String version;
+  private final ServerConfig config;
   private long pid;
 
-  private ErrorLog(String version, long pid) {
-    this.version = version;
+  /** Whether a process has started and not shut down. The legacy protocol records no shutdown. */
+  private boolean isUnclean;
+
+  private ErrorLog(ServerConfig config, long pid) {
+    this.config = config;
     this.pid = pid;
   }
 
@@ -82,7 +90,7 @@ final class ErrorLog {
    */
   static String text(List<LogRecord> records, ServerConfig config, long lastPid) {
     long starts = records.stream().filter(each -> each.line().kind().equals(STARTING)).count();
-    ErrorLog log = new ErrorLog(config.versionText(), lastPid - starts);
+    ErrorLog log = new ErrorLog(config, lastPid - starts);
     StringBuilder text = new StringBuilder();
     for (LogRecord logged : records) {
       for (String line : log.lines(logged.line())) {
@@ -94,15 +102,27 @@ final class ErrorLog {
 
   private List<String> lines(LogLine line) {
     if (line.kind().equals(STARTING)) {
-      return List.of(
-          Message.START.with(version, ++pid),
-          Message.INNODB_STARTED.with(),
-          Message.INNODB_ENDED.with(),
-          Message.READY.with(version));
+      return start();
+    }
+    if (line.event() instanceof ShutDown) {
+      isUnclean = false;
+      return List.of(Message.SHUT_DOWN.with(config.versionText()));
     }
     return line.component().equals("server")
         ? List.of(Message.OTHER.with(line.message()))
         : ofReceiver(line.event());
+  }
+
+  private List<String> start() {
+    List<String> lines = new ArrayList<>();
+    lines.add(Message.START.with(config.versionText(), ++pid));
+    lines.addAll(List.of(Message.INNODB_STARTED.with(), Message.INNODB_ENDED.with()));
+    if (isUnclean) {
+      lines.addAll(List.of(Message.RECOVERING.with(), Message.RECOVERED.with()));
+    }
+    lines.add(Message.READY.with(config.versionText()));
+    isUnclean = !config.settings().legacyProtocol();
+    return lines;
   }
 
   private static List<String> ofReceiver(TraceEvent event) {

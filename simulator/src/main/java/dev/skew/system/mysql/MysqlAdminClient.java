@@ -48,10 +48,13 @@ record MysqlAdminClient(Hosts hosts, MysqlClient client) implements Tool {
               MysqlConnection.of(hosts, call, args)
                   .orElseThrow(
                       () -> args.error("no server specified; use -h NODE, or run it on the node"));
-          return server
-              .loginFailure(args)
-              .map(error -> Turn.fail(1, args.has("-s") ? "" : loginError(error, args)))
-              .orElseGet(() -> runAll(call, server, args.operands()));
+          return server.afterGreeting(
+              args,
+              () ->
+                  server
+                      .loginFailure(args)
+                      .map(error -> Turn.fail(1, args.has("-s") ? "" : loginError(error, args)))
+                      .orElseGet(() -> runAll(call, server, args.operands())));
         });
   }
 

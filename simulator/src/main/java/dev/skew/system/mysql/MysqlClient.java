@@ -11,6 +11,7 @@ import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,6 +70,12 @@ record MysqlClient(Hosts hosts, Queries queries) implements Tool {
       return Turn.print(version("mysql"));
     }
     Optional<MysqlConnection> connection = MysqlConnection.of(hosts, call, args);
+    Supplier<Turn> run = () -> OPTIONS.run(call, same -> connected(call, same, connection));
+    return connection.isPresent() ? connection.get().afterGreeting(args, run) : run.get();
+  }
+
+  private Turn connected(Call call, Arguments args, Optional<MysqlConnection> connection)
+      throws OptionException {
     Optional<String> failure = connection.flatMap(server -> server.loginFailure(args));
     if (failure.isPresent()) {
       return Turn.fail(1, failure.get());

@@ -14,6 +14,7 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
   static final int PORT = 3306;
 
   static final String LOST = "ERROR 2013 (HY000): Lost connection to MySQL server during query";
+
+  private static final long GREETING_SECONDS = 10;
 
   static final Duration POLL = Duration.ofMillis(250);
 
@@ -94,6 +97,25 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
             ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (111)"
             : "ERROR 2003 (HY000): Can't connect to MySQL server on '%s:%d' (%d)"
                 .formatted(host, port, reach == Hosts.Reach.SILENT ? 110 : 111));
+  }
+
+  /**
+   * Waits while the server is frozen, and then continues. The real client waits without limit
+   * unless it has {@code --connect-timeout}.
+   */
+  Turn afterGreeting(Arguments args, Supplier<Turn> next) throws OptionException {
+    long seconds = Math.min(600, args.number("--connect-timeout", 0));
+    return afterGreeting((seconds > 0 ? seconds : GREETING_SECONDS) * 1000 / POLL.toMillis(), next);
+  }
+
+  private Turn afterGreeting(long polls, Supplier<Turn> next) {
+    boolean isWaiting =
+        hosts.named(host).filter(this::isFrozen).map(Machine::process).orElse(null)
+                instanceof MysqlServer server
+            && !server.report().config().settings().legacyProtocol();
+    return isWaiting && polls > 0 && port == PORT
+        ? new Turn.Sleep(POLL, () -> afterGreeting(polls - 1, next))
+        : next.get();
   }
 
   /** The kernel of a stopped process still accepts connections, but no greeting follows. */

@@ -119,7 +119,14 @@ final class MysqlServer implements NodeProcess {
 
   @Override
   public void onTerminate() {
+    noteShutdown();
     context.exit();
+  }
+
+  private void noteShutdown() {
+    if (!config.settings().legacyProtocol()) {
+      context.trace(new ShutDown(node.self()));
+    }
   }
 
   @Override
@@ -191,6 +198,7 @@ final class MysqlServer implements NodeProcess {
     } else if (effect instanceof ReplicaEffect.SetTimer timer) {
       context.setTimer(timer.localNanos(), timer.timer());
     } else if (effect instanceof ReplicaEffect.Restart) {
+      noteShutdown();
       context.restart(SimTime.SECOND);
     } else if (effect instanceof ReplicaEffect.Note noted) {
       context.trace(noted.event());

@@ -110,6 +110,7 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
             "account-lock-set node user locked",
             "replica-connect-failed node source code",
             "replica-transactions-missing node replica",
+            "mysql-shut-down node",
             "replica-worker-failed node code",
             "semi-sync-switched node on",
             "alter-table-ended node code",
@@ -158,6 +159,9 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
 
   @Override
   public Optional<LogLine> logLine(TraceEvent event) {
+    if (event instanceof ShutDown shutDown) {
+      return Optional.of(shutDown.line());
+    }
     return event instanceof ReplicaEvent own ? ReplicaLines.of(own) : Optional.empty();
   }
 

@@ -212,7 +212,8 @@ final class ReceiverRule {
 
   void onDisconnected(NodeId peer) {
     if (io == IoState.YES && state.source().filter(peer::equals).isPresent()) {
-      lost(false);
+      // After a missed heartbeat, it is the idle connection that has timed out.
+      lost(context.localNanos() - lastHeardNanos > context.settings.connection().heartbeatNanos());
     }
   }
 

@@ -46,10 +46,21 @@ class ServerOutputTest {
   }
 
   @Test
+  void onlyAStartAfterACrashRunsRecovery() {
+    desk.restart(1);
+    assertThat(desk.errorLog(1)).contains("Shutdown complete").doesNotContain("XA crash recovery");
+
+    desk.type("chaos node crash --kind kill --duration 1s --nodes mysql-1; sleep 5");
+
+    assertThat(desk.errorLog(1)).containsOnlyOnce("XA crash recovery finished");
+  }
+
+  @Test
   void aFrozenServerAcceptsAConnectionButDoesNotGreet() {
     desk.type("chaos node pause --nodes mysql-0; chaos node crash --nodes mysql-1");
 
     assertThat(desk.sql(0, "SELECT 1")).startsWith("ERROR 2013").contains("initial communication");
+    assertThat(desk.type("timeout 3 mysqladmin -h mysql-0 ping; echo $?")).isEqualTo("124");
     assertThat(desk.sql(1, "SELECT 1")).startsWith("ERROR 2003").endsWith("(110)");
   }
 
