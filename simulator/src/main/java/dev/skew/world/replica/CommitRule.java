@@ -112,6 +112,8 @@ final class CommitRule {
     if (blockedIndex != 0 && blockedIndex <= index) {
       blockedIndex = 0;
       pending.stream().filter(next -> next.index() > state.syncedIndex).forEach(this::write);
+    } else if (blockedIndex == index + 1 && !context.settings.server().legacyProtocol()) {
+      onRetry(blockedIndex); // the earlier commits may have let old files expire
     }
     return applied;
   }

@@ -27,7 +27,9 @@ class AdminWritesTest {
     bench.order(1, new ReplicaOrder.Start(ReplicaThread.SQL));
     bench.run(ofMillis(10));
 
-    assertThat(bench.view(1).heartbeats()).containsOnlyKeys(1).isEqualTo(bench.view(0).heartbeats());
+    assertThat(bench.view(1).heartbeats())
+        .containsOnlyKeys(1)
+        .isEqualTo(bench.view(0).heartbeats());
     assertThat(bench.node(1).rows()).isEmpty();
   }
 
@@ -43,6 +45,18 @@ class AdminWritesTest {
     bench.run(ofSeconds(60));
 
     assertThat(bench.node(0).executed().text()).isEqualTo("mysql-0:1");
+  }
+
+  @Test
+  void aCommitThatFoundNoRoomIsTriedAgainWhenTheOneBeforeItIsDone() {
+    bench.administer(0, new ServerOrder.Execute(new Write(Verb.INSERT, "a", "", true, false)));
+    bench.fillDisk(0, true);
+    bench.administer(0, new WriteHeartbeat(1));
+    bench.fillDisk(0, false);
+
+    bench.run(ofMillis(1));
+
+    assertThat(bench.view(0).heartbeats()).containsOnlyKeys(1);
   }
 
   @Test
