@@ -51,11 +51,6 @@ final class EngineMain {
   private EngineMain() {}
 
   public static void main(String[] arguments) throws IOException, SQLException {
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          System.err.println(failure);
-          Runtime.getRuntime().halt(1);
-        });
     try {
       connect().close();
     } finally {
@@ -89,13 +84,25 @@ final class EngineMain {
       case APPEND -> reply(body -> append());
       case QUERY, COPY -> {
         String text = Wire.readText(in);
-        List<@Nullable Object> values = Wire.readValues(in);
+        List<?> values = Wire.readValues(in);
         int rows = in.readInt();
-        // The main thread keeps reading, to notice the end of its input during a query.
-        new Thread(() -> reply(body -> query(request, text, values, rows, body))).start();
+        inBackground(() -> reply(body -> query(request, text, values, rows, body)));
       }
       case CLOSE -> reply(body -> close());
     }
+  }
+
+  /** The main thread keeps reading, to notice the end of its input during a query. */
+  private static void inBackground(Runnable query) {
+    Thread thread = new Thread(query, "query");
+    ThreadGroup reporter = thread.getThreadGroup();
+    thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler(
+        (failed, failure) -> {
+          reporter.uncaughtException(failed, failure);
+          Runtime.getRuntime().halt(1);
+        });
+    thread.start();
   }
 
   private Reply open(String setup) throws SQLException {
@@ -148,8 +155,7 @@ final class EngineMain {
     } while (cell != Cell.END_OF_ROW);
   }
 
-  private Reply query(
-      Request request, String text, List<@Nullable Object> values, int rows, DataOutputStream body)
+  private Reply query(Request request, String text, List<?> values, int rows, DataOutputStream body)
       throws SQLException, IOException {
     try (Statement transaction = database().createStatement()) {
       transaction.execute("BEGIN TRANSACTION READ ONLY");

@@ -12,9 +12,6 @@ final class EnginePool {
   static final EnginePool SHARED =
       new EnginePool(Math.max(1, Integer.getInteger("skew.sql.processes", 4)), EngineCommand.HOST);
 
-  /** A process that has grown beyond this is stopped after its query, to return the memory. */
-  private static final long MAX_IDLE_MEGABYTES = 256;
-
   private static final int STANDARD_MEGABYTES = SqlLimits.STANDARD.memoryMegabytes();
   private static final int WAIT_SECONDS = 30;
 
@@ -71,7 +68,7 @@ final class EnginePool {
 
   void giveBack(EngineProcess process) {
     try {
-      if (process.isAlive() && process.residentMegabytes() <= MAX_IDLE_MEGABYTES) {
+      if (process.isAlive() && !process.isBloated()) {
         idle.push(process);
       } else {
         process.stop();

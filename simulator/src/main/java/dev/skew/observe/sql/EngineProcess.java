@@ -20,6 +20,7 @@ final class EngineProcess {
 
   private static final long POLL_MILLIS = 20;
   private static final Duration MAX_IDLE = Duration.ofMinutes(5);
+  private static final long MAX_IDLE_MEGABYTES = 256;
 
   /** What the JVM and DuckDB's code take beside the memory of a query. */
   private static final int OVERHEAD_MEGABYTES = 192;
@@ -45,6 +46,7 @@ final class EngineProcess {
   private long allowedMegabytes;
   private Duration lastRequestTime = Duration.ZERO;
   private Duration cpuTimeBefore = Duration.ZERO;
+  private volatile long peakMegabytes;
   private boolean isKilled;
   private @Nullable Kind exceededLimit;
 
@@ -91,8 +93,12 @@ final class EngineProcess {
     return megabytes;
   }
 
-  long residentMegabytes() {
-    return command.residentMegabytes(process.pid());
+  /**
+   * Whether the process should end to return its memory. After a peak, the allocator can keep
+   * address space that would count against later queries.
+   */
+  boolean isBloated() {
+    return command.residentMegabytes(pid()) > MAX_IDLE_MEGABYTES || peakMegabytes > megabytes / 2;
   }
 
   /** Empty once the process has ended. */
@@ -132,13 +138,16 @@ final class EngineProcess {
 
   /** The CPU time since the last request began, or its wall time if the process has ended. */
   synchronized Duration requestCpuTime() {
-    return cpuTime().map(now -> now.minus(cpuTimeBefore)).orElse(isBusy ? elapsed() : lastRequestTime);
+    return cpuTime()
+        .map(now -> now.minus(cpuTimeBefore))
+        .orElse(isBusy ? elapsed() : lastRequestTime);
   }
 
   private boolean isOverdue() {
     Duration late = elapsed().minus(allowedTime);
     return !late.isNegative()
-        && (requestCpuTime().compareTo(STARVED_CPU_TIME) >= 0 || late.compareTo(STARVED_EXTENSION) >= 0);
+        && (requestCpuTime().compareTo(STARVED_CPU_TIME) >= 0
+            || late.compareTo(STARVED_EXTENSION) >= 0);
   }
 
   /** The limit for which the watchdog killed the process, if it did. */
@@ -187,7 +196,7 @@ final class EngineProcess {
     try {
       while (awaitRequest()) {
         Thread.sleep(POLL_MILLIS);
-        check(residentMegabytes());
+        check(command.residentMegabytes(pid()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -210,6 +219,7 @@ final class EngineProcess {
   }
 
   private synchronized void check(long residentMegabytes) {
+    peakMegabytes = Math.max(peakMegabytes, residentMegabytes);
     if (isBusy && residentMegabytes > allowedMegabytes) {
       kill(Kind.MEMORY);
     } else if (isBusy && isOverdue()) {
