@@ -163,6 +163,11 @@ final class DisasterRecovery {
     return lineages;
   }
 
+  /** Whether the present cluster started without data, although a snapshot has been saved. */
+  boolean awaitsRestore() {
+    return emptyLineages.contains(group.lineage()) && !snapshots.isEmpty();
+  }
+
   private void prepare(NodeId node, RaftWal.Backup data) {
     directories.write(node, data);
     preparedPeers.put(node, data.snapshot().configuration().members());

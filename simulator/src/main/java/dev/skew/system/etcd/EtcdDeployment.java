@@ -138,6 +138,11 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   }
 
   @Override
+  public boolean hasServerDetails() {
+    return settings.serverDetails();
+  }
+
+  @Override
   public boolean checksDataOwner() {
     return settings.dataOwnership();
   }

@@ -83,6 +83,10 @@ public final class EtcdRecoveryCheck implements RecoveryCheck {
     membership
         .members()
         .forEach(node -> riskAtRestart(node).map(Problem::state).ifPresent(problems::add));
+    if (etcd.recovery().awaitsRestore()) {
+      problems.add(
+          Problem.state("etcd has started as an empty cluster, and no snapshot was restored"));
+    }
     if (membership.voters().size() < size) {
       problems.add(
           Problem.state(

@@ -222,6 +222,21 @@ class ResolutionTest {
   }
 
   @Test
+  void forceNewClusterLeftInTheFileIsNoRecovery() throws Exception {
+    String file =
+        "ETCD_DATA_DIR=/var/lib/etcd%0AETCD_LISTEN_PEER_URLS=http://0.0.0.0:2380%0A"
+            + "ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379%0AETCD_ADVERTISE_CLIENT_URLS=http://etcd-2:2379%0A";
+    String scenario = at30s(ETCD, "chaos node crash --kind kill --nodes etcd-2");
+    String repair =
+        "40s chaos unit start --nodes etcd-2\n41s chaos host write-file --nodes etcd-2 --path /etc/default/etcd --text "
+            + file;
+
+    assertThat(resolution(play(scenario, repair).score())).isEqualTo(Medal.GOLD);
+    assertThat(resolution(play(scenario, repair + "ETCD_FORCE_NEW_CLUSTER=true").score()))
+        .isEqualTo(Medal.FAIL);
+  }
+
+  @Test
   void writesOnServersThatTheResponderStoppedCount() throws Exception {
     Score score =
         after(

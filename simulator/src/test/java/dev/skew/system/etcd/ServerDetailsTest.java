@@ -44,6 +44,13 @@ class ServerDetailsTest {
   }
 
   @Test
+  void etcdctlWaitsForAnElectionWithinItsTimeout() {
+    try (EtcdShell shell = new EtcdShell("3.4.23", "")) {
+      shell.run(LEAD, "chaos node crash --kind kill --nodes etcd-0", "etcdctl put canary 1");
+    }
+  }
+
+  @Test
   void frozenPeerDisconnectsOnceAndAnswersItsProbeLate() {
     String slow = "sum(etcd_network_peer_round_trip_time_seconds_sum{instance=\"etcd-0:2379\"})";
     try (EtcdShell shell = new EtcdShell("3.4.23", "")) {

@@ -48,6 +48,7 @@ record EtcdClient(
   static final String DEADLINE = "context deadline exceeded";
   static final String LEARNER = "etcdserver: rpc not supported for learner";
 
+  private static final Duration POLL = Duration.ofMillis(500);
   private static final Pattern URL = Pattern.compile("(?:https?://)?([^/]*):(\\d+)/?");
 
   EtcdClient at(List<String> others) {
@@ -93,23 +94,58 @@ record EtcdClient(
 
   /** Runs a request that any one member can answer. */
   Turn withMember(Function<EtcdServer, Turn> request) {
-    List<EtcdServer> answering = answering();
-    return answering.stream()
-        .filter(each -> !EtcdCluster.isLearner(each))
-        .findFirst()
-        .map(request)
-        .orElseGet(() -> answering.isEmpty() ? unreachable() : rejected(LEARNER));
+    return await(() -> tryMember(request));
   }
 
   /** Runs a request that needs a quorum, given the member that takes it and that one's leader. */
   Turn withQuorum(BiFunction<EtcdServer, EtcdServer, Turn> request) {
+    return await(() -> tryQuorum(request));
+  }
+
+  private Optional<Turn> tryMember(Function<EtcdServer, Turn> request) {
+    return answering().stream()
+        .filter(each -> !EtcdCluster.isLearner(each))
+        .findFirst()
+        .map(request)
+        .or(this::rejectedByLearners);
+  }
+
+  private Optional<Turn> tryQuorum(BiFunction<EtcdServer, EtcdServer, Turn> request) {
     for (EtcdServer member : answering()) {
       Optional<EtcdServer> leader = cluster.leaderBehind(member.state().self());
       if (leader.isPresent() && !EtcdCluster.isLearner(member)) {
-        return request.apply(member, leader.get());
+        return Optional.of(request.apply(member, leader.get()));
       }
     }
-    return withMember(member -> unreachable());
+    return rejectedByLearners();
+  }
+
+  private Optional<Turn> rejectedByLearners() {
+    List<EtcdServer> answering = answering();
+    return !answering.isEmpty() && answering.stream().allMatch(EtcdCluster::isLearner)
+        ? Optional.of(rejected(LEARNER))
+        : Optional.empty();
+  }
+
+  /** Waits until the timeout for a request to find the member or leader that it needs. */
+  Turn await(Supplier<Optional<Turn>> request) {
+    return attempt(request, timeout);
+  }
+
+  private Turn attempt(Supplier<Optional<Turn>> request, Duration left) {
+    try {
+      return request
+          .get()
+          .orElseGet(
+              () -> {
+                if (!cluster.site().hasServerDetails() || left.compareTo(POLL) <= 0) {
+                  return unreachable(left);
+                }
+                return new Turn.Sleep(POLL, () -> attempt(request, left.minus(POLL)));
+              });
+    } catch (CommandError e) {
+      return e.turn();
+    }
   }
 
   /** Records {@code chaos etcd COMMAND} as a request to a member. */
@@ -162,7 +198,7 @@ record EtcdClient(
   }
 
   /** No member answered in time. */
-  Turn unreachable() {
+  private Turn unreachable(Duration left) {
     String endpoint =
         endpoints.stream()
             .filter(each -> connect(each).isPresent())
@@ -171,10 +207,13 @@ record EtcdClient(
     Turn answer =
         Turn.done(
             ShellAnswer.failure(
-                1, warning(1, connection(endpoint), dialError(endpoint)) + "Error: " + DEADLINE));
+                1,
+                warningAfter(left, connection(endpoint), dialError(endpoint))
+                    + "Error: "
+                    + DEADLINE));
     Optional<EtcdServer> asked = connect(endpoint).filter(EtcdServer::isServing);
     return new Turn.Sleep(
-        timeout,
+        left,
         () ->
             asked
                 .map(member -> FailedCalls.count(member, command, DEADLINE, timeout, answer))
@@ -264,7 +303,11 @@ record EtcdClient(
    * @param timeouts how many have passed since the call
    */
   String warning(int timeouts, String target, String error) {
-    long atNanos = hosts().premises().dateNanos(host()) + timeout.toNanos() * timeouts;
+    return warningAfter(timeout.multipliedBy(timeouts), target, error);
+  }
+
+  private String warningAfter(Duration delay, String target, String error) {
+    long atNanos = hosts().premises().dateNanos(host()) + delay.toNanos();
     return ("{\"level\":\"warn\",\"ts\":\"%s\",\"caller\":\"clientv3/retry_interceptor.go:62\","
             + "\"msg\":\"retrying of unary invoker failed\",\"target\":\"%s\",\"attempt\":0,"
             + "\"error\":\"%s\"}\n")

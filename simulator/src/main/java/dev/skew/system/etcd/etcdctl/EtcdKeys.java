@@ -56,18 +56,20 @@ record EtcdKeys(EtcdClient client) {
           "--count-only is only for `--write-out=fields`");
     }
     if (consistency.equals("s")) {
-      return client.answering().stream()
-          .findFirst()
-          .map(member -> read(member, member.store(), range, order))
-          .orElseGet(client::unreachable);
+      return client.await(
+          () ->
+              client.answering().stream()
+                  .findFirst()
+                  .map(member -> read(member, member.store(), range, order)));
     }
     return client.withMember(
         member ->
-            client
-                .cluster()
-                .leaderBehind(member.state().self())
-                .map(leader -> read(member, leader.store(), range, order))
-                .orElseGet(client::unreachable));
+            client.await(
+                () ->
+                    client
+                        .cluster()
+                        .leaderBehind(member.state().self())
+                        .map(leader -> read(member, leader.store(), range, order))));
   }
 
   private Turn read(
@@ -79,7 +81,7 @@ record EtcdKeys(EtcdClient client) {
     long revision = client.number("--rev");
     String error = revisionError(store, revision);
     if (!error.isEmpty()) {
-      return client.rejected(error);
+      return client.rejectedBy(member, error);
     }
     List<Map.Entry<String, KeyValue>> all =
         keysAt(store, revision).entrySet().stream()

@@ -21,6 +21,9 @@ public interface EtcdSite {
   /** Whether members start by {@code /etc/default/etcd}. */
   boolean hasConfigFiles();
 
+  /** Whether the scenario has {@code consensus.serverDetails}. */
+  boolean hasServerDetails();
+
   /** Whether a member needs to own its data directory. */
   boolean checksDataOwner();
 
