@@ -1,17 +1,17 @@
 package dev.skew.serve.journal;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -72,35 +72,41 @@ final class Library implements AutoCloseable {
 
   /** Whether it was acknowledged within a second; if not, it may still be written. */
   boolean tryWrite(String notebook, Integer... numbers) {
-    return isAcknowledgedWithin(1, notebook, numbers);
+    return answer(write(notebook, numbers), 1).isPresent();
   }
 
-  private boolean isAcknowledgedWithin(int seconds, String notebook, Integer... numbers) {
-    try {
-      write(notebook, numbers).orTimeout(seconds, TimeUnit.SECONDS).join();
-      return true;
-    } catch (CompletionException e) {
-      return false;
-    }
-  }
-
-  /**
-   * Tries until it is acknowledged. Each attempt waits longer, so that slow writes do not pile up.
-   */
+  /** Tries until it is acknowledged. */
   void insist(String notebook, Integer... numbers) {
-    int attempts = 1;
-    while (!isAcknowledgedWithin(attempts, notebook, numbers)) {
-      attempts++;
-      assertThat(attempts).as("attempts to write").isLessThan(ATTEMPTS_MAX);
-    }
+    retry(() -> write(notebook, numbers));
   }
 
+  /** Retries, because a notebook drops the requests that wait behind a write that fails. */
   Set<Integer> read(String notebook) {
-    return AskPattern.<Notebook.Command, Notebook.Notes>ask(
-            notebook(notebook), Notebook.Read::new, PATIENCE, system.scheduler())
-        .toCompletableFuture()
-        .join()
+    return retry(
+            () ->
+                AskPattern.<Notebook.Command, Notebook.Notes>ask(
+                        notebook(notebook), Notebook.Read::new, PATIENCE, system.scheduler())
+                    .toCompletableFuture())
         .numbers();
+  }
+
+  /** Each attempt waits a second longer, so that requests do not pile up on a slow machine. */
+  private static <T> T retry(Supplier<CompletableFuture<T>> request) {
+    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+      Optional<T> answer = answer(request.get(), attempt);
+      if (answer.isPresent()) {
+        return answer.get();
+      }
+    }
+    throw new AssertionError("no answer in " + ATTEMPTS_MAX + " attempts");
+  }
+
+  private static <T> Optional<T> answer(CompletableFuture<T> request, int seconds) {
+    try {
+      return Optional.of(request.orTimeout(seconds, TimeUnit.SECONDS).join());
+    } catch (CompletionException e) {
+      return Optional.empty();
+    }
   }
 
   /** All events of all notebooks that no snapshot has replaced. */
