@@ -45,6 +45,7 @@ func workload(perSecond float64, valueBytes int, hosts []string) {
 	}
 	go followWritable(hosts, &primary)
 	go heartbeat(hosts, &primary)
+	written := map[string]bool{}
 	for n := 0; ; n++ {
 		time.Sleep(time.Duration(rand.ExpFloat64() / perSecond * float64(time.Second)))
 		key := fmt.Sprint("key-", rand.Intn(keys))
@@ -52,8 +53,11 @@ func workload(perSecond float64, valueBytes int, hosts []string) {
 			go execute(pools[n%len(pools)], "SELECT v FROM kv WHERE k = ?", key)
 		} else {
 			value := strconv.Itoa(n) + strings.Repeat(".", valueBytes)
-			go execute(pools[primary.Load()],
-				"INSERT INTO kv (k, v) VALUES (?, ?) ON DUPLICATE KEY UPDATE v = VALUES(v)", key, value[:valueBytes])
+			statement := "UPDATE kv SET v = ? WHERE k = ?"
+			if !written[key] {
+				statement, written[key] = "INSERT INTO kv (v, k) VALUES (?, ?)", true
+			}
+			go execute(pools[primary.Load()], statement, value[:valueBytes], key)
 		}
 	}
 }
