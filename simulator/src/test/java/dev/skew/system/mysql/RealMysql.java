@@ -3,11 +3,11 @@ package dev.skew.system.mysql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.FreePorts;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +26,7 @@ final class RealMysql implements AutoCloseable {
 
   static final String EXPORTER = "prometheus-mysqld-exporter";
 
-  final int port = freePort();
+  final int port = FreePorts.next();
   private final Path bin;
   private final Path directory;
   private final Process server;
@@ -104,7 +104,7 @@ final class RealMysql implements AutoCloseable {
 
   /** One scrape of mysqld_exporter, with the collectors that Skew imitates. */
   String scrape() throws IOException, InterruptedException {
-    int exporterPort = freePort();
+    int exporterPort = FreePorts.next();
     String address = "127.0.0.1:" + exporterPort;
     Path config =
         Files.writeString(
@@ -141,12 +141,6 @@ final class RealMysql implements AutoCloseable {
       return socket.isConnected();
     } catch (ConnectException refused) {
       return false;
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 
