@@ -25,7 +25,8 @@ record MetadataLocks(ServerReport server) {
     Map<Long, ProcessList.Entry> threads = ProcessList.byId(server);
     ServerView view = server.view();
     List<Lock> locks = new ArrayList<>();
-    view.lockHolder().ifPresent(each -> add(locks, threads, each.id(), "SHARED_READ", -1));
+    String held = RowLocks.locksForUpdate(server) ? "SHARED_WRITE" : "SHARED_READ";
+    view.lockHolder().ifPresent(each -> add(locks, threads, each.id(), held, -1));
     view.lockWaits().forEach(each -> add(locks, threads, each.thread(), "SHARED_WRITE", -1));
     boolean isUpgrading = false;
     for (ServerView.MetadataWait wait : view.metadataWaits()) {

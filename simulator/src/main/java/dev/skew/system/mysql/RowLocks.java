@@ -23,7 +23,7 @@ record RowLocks(ServerReport server, long wallNanos) {
   private static final int MAX_WAITS = 40_000;
 
   /**
-   * A transaction that holds shared locks, or waits for an exclusive one.
+   * A transaction that holds locks, or waits for one.
    *
    * @param id the microsecond of the server's uptime in which it began, so IDs increase
    * @param awaited the key of the row that it waits for
@@ -34,7 +34,8 @@ record RowLocks(ServerReport server, long wallNanos) {
       long ageNanos,
       @Nullable String query,
       @Nullable String awaited,
-      long rowsLocked) {
+      long rowsLocked,
+      boolean isExclusive) {
 
     boolean isWaiting() {
       return awaited != null;
@@ -49,7 +50,7 @@ record RowLocks(ServerReport server, long wallNanos) {
     }
 
     String mode() {
-      String mode = owner.isWaiting() ? "X" : "S";
+      String mode = owner.isExclusive() ? "X" : "S";
       return key == null ? "I" + mode : mode + ",REC_NOT_GAP";
     }
   }
@@ -79,14 +80,25 @@ record RowLocks(ServerReport server, long wallNanos) {
         .map(
             each ->
                 new Transaction(
-                    id(each.nanos()), each.id(), each.nanos(), null, null, view.lockedRows()));
+                    id(each.nanos()),
+                    each.id(),
+                    each.nanos(),
+                    null,
+                    null,
+                    view.lockedRows(),
+                    locksForUpdate(server)));
+  }
+
+  /** The open transaction locks its rows {@code FOR UPDATE}, or on a replica {@code FOR SHARE}. */
+  static boolean locksForUpdate(ServerReport server) {
+    return !server.node().isReadOnly() && server.view().lockedRows() > 0;
   }
 
   private Transaction waiter(ServerView.LockWait wait, Map<Long, ProcessList.Entry> threads) {
     long thread = ProcessList.shownId(wait.thread(), server);
     ProcessList.Entry entry = threads.get(thread);
     String query = entry == null ? null : entry.info();
-    return new Transaction(id(wait.nanos()), thread, wait.nanos(), query, wait.key(), 1);
+    return new Transaction(id(wait.nanos()), thread, wait.nanos(), query, wait.key(), 1, true);
   }
 
   private long id(long ageNanos) {
@@ -129,7 +141,8 @@ record RowLocks(ServerReport server, long wallNanos) {
   }
 
   ServerTable<?> dataLocks() {
-    return new ServerTable<>(transactions().stream().flatMap(this::locks).toList())
+    return new ServerTable<>(
+            transactions().stream().filter(t -> t.rowsLocked() > 0).flatMap(this::locks).toList())
         .text("ENGINE", l -> "INNODB")
         .text("ENGINE_LOCK_ID", Lock::id)
         .number("ENGINE_TRANSACTION_ID", l -> l.owner().id())

@@ -104,7 +104,9 @@ class ServerOutputTest {
                 "SELECT DISTINCT processlist_user FROM sys.innodb_lock_waits JOIN performance_schema.threads"
                     + " ON processlist_id = blocking_pid WHERE blocking_query IS NULL"))
         .isEqualTo("batch");
-    assertThat(desk.sql(0, "SELECT * FROM sys.innodb_lock_waits LIMIT 1").split("\t")).hasSize(30);
+    assertThat(desk.sql(0, "SELECT * FROM sys.innodb_lock_waits LIMIT 1").split("\t"))
+        .hasSize(30)
+        .doesNotContain("S,REC_NOT_GAP");
   }
 
   @Test
