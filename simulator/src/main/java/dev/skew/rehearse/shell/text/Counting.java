@@ -66,6 +66,19 @@ final class Counting {
         .collect(Collectors.joining(" "));
   }
 
+  /** Builds no list of words, which would cost far more than reading the text is charged. */
+  private static long countWords(String text) {
+    long words = 0;
+    boolean wasBlank = true;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      boolean isBlank = c == ' ' || (c >= '\t' && c <= '\r');
+      words += wasBlank && !isBlank ? 1 : 0;
+      wasBlank = isBlank;
+    }
+    return words;
+  }
+
   private static long count(List<Source> sources, String column) {
     return sources.stream()
         .map(Source::text)
@@ -73,7 +86,7 @@ final class Counting {
             text ->
                 switch (column) {
                   case "-l" -> text.chars().filter(c -> c == '\n').count();
-                  case "-w" -> Lines.words(text).size();
+                  case "-w" -> countWords(text);
                   case "-m" -> text.codePoints().count();
                   default -> Lines.bytes(text).length;
                 })
