@@ -44,8 +44,8 @@ class ClientFailoverTest {
   }
 
   @Test
-  void deadMachineGetsRequestsUntilTcpGivesUp() {
-    assertThat(failed("", "mix: { write: 1 }", "chaos node crash --nodes etcd-2"))
+  void unreachableMemberGetsRequestsUntilTcpGivesUp() {
+    assertThat(failed("", "mix: { write: 1 }", "chaos network partition --nodes etcd-2 --clients"))
         .isBetween(40.0, 90.0);
   }
 

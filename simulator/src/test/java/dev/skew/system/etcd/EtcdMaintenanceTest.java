@@ -107,8 +107,8 @@ class EtcdMaintenanceTest {
           .contains("slow fdatasync: took 1s2", "apply request took too long");
       assertThat(shell.type("kubectl logs etcd-0"))
           .containsSubsequence(
-              "remote peer etcd-2; peer became inactive",
-              "unhealthy status",
+              "lost the TCP streaming connection with peer etcd-2; peer etcd-2 became inactive",
+              "health check for peer etcd-2 could not connect: dial tcp etcd-2:2380: connect: connection refused",
               "etcd-2 became active")
           .doesNotContain("slow fdatasync");
     }
