@@ -366,6 +366,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
         "426": { description: The request is not a WebSocket upgrade. }
+        "429": { $ref: "#/components/responses/TooMany" }
 
   /api/sandboxes/{id}/shell/continue:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -838,6 +839,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
 
   /api/sandboxes/{id}/alerts:
     parameters: [{ $ref: "#/components/parameters/id" }]
