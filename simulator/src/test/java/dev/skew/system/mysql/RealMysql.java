@@ -48,8 +48,7 @@ final class RealMysql implements AutoCloseable {
             "--server-id=" + serverId,
             "--gtid-mode=ON",
             "--enforce-gtid-consistency=ON",
-            "--relay-log-recovery=ON",
-            "--replica-parallel-workers=0");
+            "--relay-log-recovery=ON");
   }
 
   private Process mysqld(String... options) throws IOException {

@@ -118,6 +118,8 @@ class RealMysqlTest {
         .map(line -> line.replaceAll("\\w+=\"\",", ""))
         .map(line -> line.replaceAll("(host|uuid|user|comment)=\"[^\"]*\"", "$1"))
         .filter(line -> !line.contains("command=\"sleep\""))
+        // A worker's command is Connect until its first transaction, which it gets by chance.
+        .map(line -> line.replaceFirst("connect(?=.*from_coordinator)", "query"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
