@@ -32,7 +32,7 @@ public final class OperatorLines {
 
   /** The line of the audit log on it; none where it is nobody's doing. */
   public static Optional<LogLine> of(FaultEvent event) {
-    if (!event.command().fault().isOperatorAct()) {
+    if (!event.command().fault().isOperatorAct() || event.command().fault().isTelemetryOnly()) {
       return Optional.empty();
     }
     if (event instanceof FaultEvent.Injected begun) {

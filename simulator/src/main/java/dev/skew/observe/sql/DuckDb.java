@@ -44,7 +44,6 @@ final class DuckDb {
   static String setup(
       List<Table> tables, long nowNanos, SqlLimits limits, @Nullable Path exportFile) {
     StringJoiner script = new StringJoiner(";\n");
-    script.add("SET threads = 1");
     script.add("SET TimeZone = 'UTC'");
     tables.forEach(table -> script.add(create(table.schema())));
     setClock(script, nowNanos);

@@ -68,7 +68,10 @@ final class EngineMain {
   }
 
   private static DuckDBConnection connect() throws SQLException {
-    return (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", new Properties());
+    // By default there is a thread per core, and their stacks count toward the memory limit.
+    Properties settings = new Properties();
+    settings.setProperty("threads", "1");
+    return (DuckDBConnection) new DuckDBDriver().connect("jdbc:duckdb:", settings);
   }
 
   private DuckDBConnection database() {

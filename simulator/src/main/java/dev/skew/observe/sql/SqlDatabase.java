@@ -30,8 +30,8 @@ public final class SqlDatabase {
   private static final Pattern VERTICAL = Pattern.compile("\\\\G\\s*$");
   private static final Pattern END = Pattern.compile("(?<![;\\s])[;\\s]++$");
 
-  /** Bounds the syntax tree, which this process inspects. */
-  private static final int MAX_QUERY_CHARACTERS = 100_000;
+  /** Leaves room for queries that carry rows. The size limit of a reply bounds the syntax tree. */
+  private static final int MAX_QUERY_CHARACTERS = 2_000_000;
 
   private final List<Table> tables;
   private final long nowNanos;

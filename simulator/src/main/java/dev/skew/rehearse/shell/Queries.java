@@ -253,7 +253,9 @@ public final class Queries {
   }
 
   private Turn charged(SqlDatabase database, Turn turn) {
-    long slowMillis = Math.max(0, database.cpuTime().toMillis() - FREE_QUERY_MILLIS);
+    // Only a server counts CPU time, so that a script has the same result on every machine.
+    long slowMillis =
+        isOffloaded ? Math.max(0, database.cpuTime().toMillis() - FREE_QUERY_MILLIS) : 0;
     meter.add(
         QUERY_STEPS + database.loadedRows() / ROWS_PER_STEP + slowMillis * STEPS_PER_MILLISECOND);
     return turn;

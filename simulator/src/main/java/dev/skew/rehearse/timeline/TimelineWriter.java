@@ -94,6 +94,9 @@ public final class TimelineWriter implements TimelineSink {
   }
 
   private void onFault(long atNanos, FaultEvent fault) {
+    if (fault.command().fault().isTelemetryOnly()) {
+      return;
+    }
     if (fault instanceof FaultEvent.Injected injected) {
       add(atNanos, Level.FAULT, injected.line() + on(injected.nodes()));
     } else if (fault instanceof FaultEvent.Cleared cleared) {

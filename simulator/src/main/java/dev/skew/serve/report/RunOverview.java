@@ -74,6 +74,9 @@ public final class RunOverview implements RunListener {
   }
 
   private void onFaultEvent(long atNanos, TraceEvent event) {
+    if (event instanceof FaultEvent fault && fault.command().fault().isTelemetryOnly()) {
+      return;
+    }
     if (event instanceof FaultEvent.Injected injected) {
       InjectedFault next = new InjectedFault(faults.size() + 1, injected.command(), atNanos);
       faults.computeIfAbsent(key(injected), key -> next).onInjected(injected.nodes());

@@ -23,7 +23,6 @@ import dev.skew.world.fault.spi.Verb;
 import dev.skew.world.replica.Account;
 import dev.skew.world.replica.LogPosition;
 import dev.skew.world.replica.ServerOrder;
-import dev.skew.world.replica.ServerVariable;
 import dev.skew.world.replica.ServerView;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
@@ -38,8 +37,6 @@ final class ServerFaults {
 
   static final List<String> USERS =
       Stream.of(Account.values()).filter(each -> each != Account.ROOT).map(Account::label).toList();
-  static final List<String> VARIABLES =
-      Stream.of(ServerVariable.values()).map(ServerVariable::label).toList();
 
   private static final Flag<NodeSelector> SERVERS =
       Flag.nodes("nodes", null, "target servers: mysql-0, 2, 50%, all, region:eu-west");

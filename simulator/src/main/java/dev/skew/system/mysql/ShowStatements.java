@@ -8,6 +8,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.replica.LogPosition;
 import dev.skew.world.replica.ServerThread;
+import dev.skew.world.replica.ServerVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -74,7 +75,10 @@ record ShowStatements(
     if (!ServerTables.readsData(query) || server.view().metadataWaits().isEmpty()) {
       return query(query, server);
     }
-    long seconds = session.lockWaitSeconds();
+    long seconds =
+        session.lockWaitSeconds() > 0
+            ? session.lockWaitSeconds()
+            : (long) server.view().variable(ServerVariable.LOCK_WAIT_TIMEOUT);
     long deadline = server.view().uptimeNanos() + seconds * SimTime.SECOND;
     return connection.await(
         server,
@@ -82,7 +86,7 @@ record ShowStatements(
           if (now.view().metadataWaits().isEmpty()) {
             return Optional.of(StatementException.attempt(() -> query(query, now)));
           }
-          return seconds > 0 && now.view().uptimeNanos() >= deadline
+          return now.view().uptimeNanos() >= deadline
               ? Optional.of(Turn.fail(1, LOCK_WAIT_TIMEOUT))
               : Optional.empty();
         });

@@ -39,8 +39,7 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
             (typed, server) -> write("update", typed, 2, 1, server)),
         StatementForm.of(
             "delete from " + KV + BY_KEY,
-            (typed, server) ->
-                run("write --op delete --key " + word(typed.group(1)) + logFlag(), server)),
+            (typed, server) -> write("delete --key " + word(typed.group(1)), server)),
         StatementForm.of(
             "delete from "
                 + HEARTBEAT
@@ -81,10 +80,16 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
   }
 
   private Turn write(String operation, Matcher typed, int key, int value, ServerReport server) {
-    return run(
-        "write --op %s --key %s --value %s%s"
-            .formatted(operation, word(typed.group(key)), word(typed.group(value)), logFlag()),
+    return write(
+        "%s --key %s --value %s"
+            .formatted(operation, word(typed.group(key)), word(typed.group(value))),
         server);
+  }
+
+  private Turn write(String change, ServerReport server) {
+    return session.lockWaitSeconds() > 0 && !server.view().metadataWaits().isEmpty()
+        ? MysqlActs.unsupported("a write follows only the global lock_wait_timeout")
+        : run("write --op " + change + logFlag(), server);
   }
 
   private static String word(String literal) {

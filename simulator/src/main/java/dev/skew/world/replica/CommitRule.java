@@ -257,14 +257,15 @@ final class CommitRule {
 
   private long lastOwnNumber() {
     String self = context.self.name();
-    Iterator<Pending> latestFirst = pending.descendingIterator();
-    while (latestFirst.hasNext()) {
-      Gtid gtid = latestFirst.next().transaction().gtid();
+    long last = state.executed.lastOf(self);
+    // With gtid_next, the latest one need not be the highest.
+    for (Pending each : pending) {
+      Gtid gtid = each.transaction().gtid();
       if (gtid.server().equals(self)) {
-        return Math.max(gtid.number(), state.executed.lastOf(self));
+        last = Math.max(last, gtid.number());
       }
     }
-    return state.executed.lastOf(self);
+    return last;
   }
 
   private @Nullable RowChange change(Operation operation) {

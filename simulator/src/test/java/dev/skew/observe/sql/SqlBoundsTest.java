@@ -121,8 +121,8 @@ class SqlBoundsTest {
 
   @Test
   void aHugeQueryIsRefused() {
-    assertThatThrownBy(() -> ask("SELECT" + " ".repeat(1_000_000) + "1"))
-        .hasMessage("a query is limited to 100000 characters, got 1000007");
+    assertThatThrownBy(() -> ask("SELECT" + " ".repeat(2_000_000) + "1"))
+        .hasMessage("a query is limited to 2000000 characters, got 2000007");
     assertThatThrownBy(() -> ask("SELECT " + "abs(".repeat(400) + "1" + ")".repeat(400)))
         .hasMessage("the query is nested too deeply; simplify it");
   }

@@ -30,6 +30,9 @@ class ServerDetailsTest {
       assertThat(shell.value(failures("Alarm", "Unknown"))).isPositive();
       assertThat(shell.value("sum(grpc_server_handling_seconds_sum{grpc_method=\"Alarm\"})"))
           .isEqualTo(5);
+      assertThat(shell.type("sql \"SELECT message FROM events WHERE component = 'audit'\""))
+          .doesNotContain("ERROR")
+          .doesNotContain("failed-call");
     }
   }
 

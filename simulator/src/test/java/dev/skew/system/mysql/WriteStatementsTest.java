@@ -91,6 +91,18 @@ class WriteStatementsTest {
   }
 
   @Test
+  void aQueryReadsATableOfManyRows() {
+    String load =
+        "  - { name: load, target: replicas, open: { rate: 1000/s }, keys: { count: 15000 }, mix: { write: 1 }, start: 1s }\n";
+    try (MysqlDesk large = new MysqlDesk(load)) {
+      large.type("sleep 20");
+
+      assertThat(large.sql(0, "SELECT count(DISTINCT k) > 10000 AND count(v) > 10000 FROM app.kv"))
+          .isIn("1", "true");
+    }
+  }
+
+  @Test
   void alterTableWaitsForAnOpenTransactionAndBlocksReads() {
     String alter = "SET lock_wait_timeout = 2; ALTER TABLE app.kv ADD COLUMN note TEXT";
     assertThat(desk.sql(0, alter)).isEmpty();
@@ -103,6 +115,10 @@ class WriteStatementsTest {
         .isEqualTo("Waiting for table metadata lock");
     assertThat(desk.sql(0, alter)).startsWith("ERROR 1205");
     assertThat(desk.sql(0, "SET lock_wait_timeout = 1; SELECT count(*) FROM kv"))
+        .startsWith("ERROR 1205");
+    assertThat(desk.sql(0, "SET lock_wait_timeout = 1; DELETE FROM kv WHERE k = 'a'"))
+        .contains("only the global lock_wait_timeout");
+    assertThat(desk.sql(0, "SET GLOBAL lock_wait_timeout = 1; SELECT count(*) FROM kv"))
         .startsWith("ERROR 1205");
     assertThat(
             desk.sql(

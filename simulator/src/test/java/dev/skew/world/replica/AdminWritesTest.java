@@ -34,6 +34,19 @@ class AdminWritesTest {
   }
 
   @Test
+  void aNewGtidIsAboveEveryPendingOne() {
+    bench.fillDisk(0, true);
+    bench.administer(0, new ServerOrder.Execute(new CommitEmpty(new Gtid("mysql-0", 2))));
+    bench.administer(0, new ServerOrder.Execute(new CommitEmpty(new Gtid("mysql-0", 1))));
+    bench.administer(0, new WriteHeartbeat(1));
+
+    bench.fillDisk(0, false);
+    bench.run(ofSeconds(61));
+
+    assertThat(bench.node(0).executed().text()).isEqualTo("mysql-0:1-3");
+  }
+
+  @Test
   void aHeartbeatWaitsForTheDiskAndNoOtherQueuesBehindIt() {
     bench.fillDisk(0, true);
     bench.administer(0, new WriteHeartbeat(1));
