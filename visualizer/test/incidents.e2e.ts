@@ -3,11 +3,11 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { barriers, drawn, picture, SOAK, soakTest, test } from "./browser";
 
-const POSTMORTEM = `# Config store outage
+const postmortem = (fault: string) => `# Config store outage
 
 ## Timeline
 
-- 14:32 etcd-1 crashes
+- 14:32 etcd-1 ${fault}
 - 14:33 A ticket says <img src=x onerror=alert(1)>
 - 14:35 The on-call engineer is paged
 - 14:37 The on-call engineer follows the runbook`;
@@ -25,9 +25,9 @@ async function enter(page: Page, line: string, expected: string): Promise<void> 
   await screen(page).getByText(expected).first().waitFor();
 }
 
-/** Imports the postmortem, confirms its crash and makes the last row the repair. */
-async function importPostmortem(page: Page): Promise<void> {
-  await page.getByLabel("Timeline", { exact: true }).fill(POSTMORTEM);
+/** Imports the postmortem, confirms its fault and makes the last row the repair. */
+async function importPostmortem(page: Page, fault: string): Promise<void> {
+  await page.getByLabel("Timeline", { exact: true }).fill(postmortem(fault));
   await page.getByRole("button", { name: "Import" }).click();
   await page
     .getByRole("alert")
@@ -57,7 +57,7 @@ async function importPostmortem(page: Page): Promise<void> {
 
 soakTest("a pasted postmortem becomes a scored drill", async ({ open }) => {
   const page = await open("/incidents");
-  await importPostmortem(page);
+  await importPostmortem(page, "crashes");
   await page.getByRole("cell", { name: "<img src=x onerror=alert(1)>" }).waitFor();
   await page.getByRole("img", { name: "Chart of Availability of writes" }).hover();
   await picture(page, "incidents-replay");
@@ -84,7 +84,8 @@ test("an incident answers both questions, is exported and is deleted", async ({ 
   const page = await open("/incidents");
   const name = `Outage ${Date.now()}`;
   await page.getByLabel("Name").fill(name);
-  await importPostmortem(page);
+  // Clients fail over from a crashed member, so only a frozen one leaves something to improve.
+  await importPostmortem(page, "freezes");
 
   await page.getByRole("tab", { name: /^What if/ }).click();
   await page.getByRole("button", { name: "Compare" }).click();

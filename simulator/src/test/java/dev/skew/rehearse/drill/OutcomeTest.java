@@ -74,7 +74,7 @@ class OutcomeTest {
 
     Score score = drill.score();
     assertThat(score.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
-    assertThat(outcome(score).mitigateSeconds()).isBetween(25.0, 35.0);
+    assertThat(outcome(score).mitigateSeconds()).as("clients fail over").isZero();
     assertThat(outcome(score).resolveSeconds()).isBetween(50.0, 60.0);
     assertThat(drill.report().virtualNanos()).isLessThan(3 * SimTime.MINUTE);
   }
