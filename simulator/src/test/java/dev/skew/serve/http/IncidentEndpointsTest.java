@@ -112,7 +112,8 @@ final class IncidentEndpointsTest {
 
   @Test
   void movingTheRepairChangesTheDegradedTimeByTheShift() {
-    String incident = create(server, POSTMORTEM);
+    // Clients fail over from a crashed member, but keep using a frozen one.
+    String incident = create(server, POSTMORTEM.replace("crashes", "freezes"));
 
     for (int sooner : List.of(60, -120)) {
       JsonNode result = analyze(server, incident + "/what-if", Map.of("sooner", sooner + "s"));
