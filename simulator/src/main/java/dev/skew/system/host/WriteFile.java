@@ -1,10 +1,10 @@
 package dev.skew.system.host;
 
 import dev.skew.kernel.Reason;
+import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.ConfigFiles;
 import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.PercentEncoding;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;

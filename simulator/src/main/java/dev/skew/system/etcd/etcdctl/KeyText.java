@@ -1,6 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
-import dev.skew.world.fault.PercentEncoding;
+import dev.skew.kernel.text.PercentEncoding;
 
 /** A key or value as one word of a {@code chaos} line. */
 public final class KeyText {

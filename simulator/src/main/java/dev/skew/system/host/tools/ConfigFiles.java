@@ -1,12 +1,12 @@
 package dev.skew.system.host.tools;
 
+import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
-import dev.skew.world.fault.PercentEncoding;
 import dev.skew.world.node.ConfigFile;
 import dev.skew.world.topology.NodeId;
 import java.util.List;

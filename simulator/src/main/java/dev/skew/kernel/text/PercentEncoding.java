@@ -1,4 +1,4 @@
-package dev.skew.world.fault;
+package dev.skew.kernel.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
