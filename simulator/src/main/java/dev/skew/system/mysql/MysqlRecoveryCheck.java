@@ -29,7 +29,7 @@ public final class MysqlRecoveryCheck implements RecoveryCheck {
   /** The replica's error that wraps error 1236 of its source. */
   private static final int SOURCE_FATAL_ERROR = 13114;
 
-  /** The errors of a receiver that retries in vain, because of its own credentials. */
+  /** The errors of a receiver whose own credentials make every retry fail. */
   private static final List<Integer> LOGIN_ERRORS = List.of(1045, 2061);
 
   private final ReplicationObservation servers;

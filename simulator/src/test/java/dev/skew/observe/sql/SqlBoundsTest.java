@@ -119,6 +119,14 @@ class SqlBoundsTest {
         .hasMessage("result exceeded the size limit of 16 MB; select fewer rows or shorter values");
   }
 
+  /** The mysql client passes the rows of its tables as literals. */
+  @Test
+  void aQueryCanCarryAMegabyteOfLiterals() throws SqlQueryException {
+    String query = "SELECT length('" + "x".repeat(1_000_000) + "')";
+
+    assertThat(String.valueOf(ask(query).rows().get(0).get(0))).isEqualTo("1000000");
+  }
+
   @Test
   void aHugeQueryIsRefused() {
     assertThatThrownBy(() -> ask("SELECT" + " ".repeat(2_000_000) + "1"))

@@ -91,18 +91,6 @@ class WriteStatementsTest {
   }
 
   @Test
-  void aQueryReadsATableOfManyRows() {
-    String load =
-        "  - { name: load, target: replicas, open: { rate: 1000/s }, keys: { count: 15000 }, mix: { write: 1 }, start: 1s }\n";
-    try (MysqlDesk large = new MysqlDesk(load)) {
-      large.type("sleep 20");
-
-      assertThat(large.sql(0, "SELECT count(DISTINCT k) > 10000 AND count(v) > 10000 FROM app.kv"))
-          .isIn("1", "true");
-    }
-  }
-
-  @Test
   void alterTableWaitsForAnOpenTransactionAndBlocksReads() {
     String alter = "SET lock_wait_timeout = 2; ALTER TABLE app.kv ADD COLUMN note TEXT";
     assertThat(desk.sql(0, alter)).isEmpty();
