@@ -6,6 +6,12 @@ first=$(echo "$minority" | head -1)
 claim partition $(echo $minority | tr ' ' ,)
 
 kubectl scale deployment api-server --replicas=0
+# A ticket takes minutes, so open it before the copy.
+if ! rules=$(ssh $first sudo iptables -S | grep DROP); then
+  loss=$(ssh $first ping -c 3 etcd-0 | grep 'packet loss')
+  escalate network --node $(echo $minority | tr ' ' ,) --evidence "ping from $first to etcd-0: $loss"
+fi
+
 # make-mirror runs until it is stopped, so compare the keys before erasing any.
 keys() { etcdctl --endpoints=http://$1:2379 get --prefix east-; }
 timeout 10 etcdctl --endpoints=http://$first:2379 make-mirror --prefix=east- etcd-0:2379
@@ -15,11 +21,9 @@ for node in $minority; do
 done
 kubectl scale deployment api-server --replicas=2
 
-if ssh $first sudo iptables -S | grep DROP; then
+if [ -n "$rules" ]; then
   for node in $minority; do ssh $node sudo iptables -F; done
 else
-  loss=$(ssh $first ping -c 3 etcd-0 | grep 'packet loss')
-  escalate network --node $(echo $minority | tr ' ' ,) --evidence "ping from $first to etcd-0: $loss"
   until escalate status | grep -i resolved; do :; done
 fi
 

@@ -1,20 +1,24 @@
 package dev.skew.conformance;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.skew.rehearse.shell.ShellAnswer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -31,47 +35,68 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RealTranscriptTest {
 
   /** A lab mostly waits, so many fit on two cores. */
-  private final ExecutorService labs = Executors.newFixedThreadPool(Integer.getInteger("labs", 8));
+  private static final int LABS = Integer.getInteger("labs", 9);
 
-  /** Starting is the expensive part, and would disturb the labs that are running. */
-  private final Semaphore starting = new Semaphore(2);
+  private final ExecutorService starting = Executors.newFixedThreadPool(2);
+  private final ExecutorService playing = Executors.newFixedThreadPool(LABS);
 
   @TestFactory
   List<DynamicTest> realProgramsGiveTheRecordedFacts(@TempDir Path scratch) throws Exception {
     Optional<String> obstacle = Lab.obstacle();
     assumeTrue(obstacle.isEmpty(), obstacle.orElse(""));
     Path cache = Files.createDirectory(scratch.resolve("cache"));
-    List<Transcript> transcripts = Transcript.selected();
-    Map<Rig, Optional<String>> missing = new HashMap<>();
-    for (Rig rig : transcripts.stream().map(Transcript::rig).distinct().toList()) {
-      missing.put(rig, rig.prepare(cache));
-    }
+    Map<Rig, List<Transcript>> byRig =
+        Transcript.selected().stream()
+            .collect(groupingBy(Transcript::rig, LinkedHashMap::new, toList()));
 
     List<DynamicTest> tests = new ArrayList<>();
-    for (Transcript transcript : transcripts) {
-      Optional<String> absent = missing.getOrDefault(transcript.rig(), Optional.empty());
-      if (absent.isPresent()) {
-        tests.add(dynamicTest(transcript.name(), () -> assumeTrue(false, absent.get())));
-      } else {
-        Future<List<List<String>>> facts = labs.submit(() -> play(transcript, scratch, cache));
-        tests.add(dynamicTest(transcript.name(), () -> check(transcript, facts.get())));
+    for (Map.Entry<Rig, List<Transcript>> entry : byRig.entrySet()) {
+      List<Transcript> transcripts = entry.getValue();
+      Optional<String> missing = entry.getKey().prepare(cache);
+      if (missing.isPresent()) {
+        transcripts.forEach(
+            each -> tests.add(dynamicTest(each.name(), () -> abort(missing.get()))));
+        continue;
+      }
+      for (int from = 0; from < transcripts.size(); from += LABS) {
+        int to = Math.min(from + LABS, transcripts.size());
+        tests.addAll(playTogether(transcripts.subList(from, to), scratch, cache));
       }
     }
     return tests;
   }
 
-  private List<List<String>> play(Transcript transcript, Path scratch, Path cache)
-      throws Exception {
-    Lab lab;
-    starting.acquire();
-    try {
-      Path directory = Files.createTempDirectory(scratch, "lab");
-      lab = Lab.start(transcript, directory, cache);
-    } finally {
-      starting.release();
+  /** Starting a lab would cause latency alerts in others, so all start before any is monitored. */
+  private List<DynamicTest> playTogether(List<Transcript> transcripts, Path scratch, Path cache)
+      throws InterruptedException {
+    List<Callable<Lab>> starts = new ArrayList<>();
+    for (Transcript each : transcripts) {
+      starts.add(() -> Lab.start(each, Files.createTempDirectory(scratch, "lab"), cache));
     }
+    List<Future<Lab>> labs = starting.invokeAll(starts);
+
+    List<Callable<List<List<String>>>> plays = new ArrayList<>();
+    for (int i = 0; i < labs.size(); i++) {
+      Transcript transcript = transcripts.get(i);
+      Future<Lab> lab = labs.get(i);
+      plays.add(() -> play(transcript, lab.get()));
+    }
+    List<Future<List<List<String>>>> results = playing.invokeAll(plays);
+
+    List<DynamicTest> tests = new ArrayList<>();
+    for (int i = 0; i < results.size(); i++) {
+      Transcript transcript = transcripts.get(i);
+      Future<List<List<String>>> facts = results.get(i);
+      tests.add(dynamicTest(transcript.name(), () -> check(transcript, facts.get())));
+    }
+    return tests;
+  }
+
+  private static List<List<String>> play(Transcript transcript, Lab lab) throws Exception {
     try (lab) {
-      lab.run("sleep " + Side.WARM_UP.toSeconds());
+      ShellAnswer warmUp =
+          lab.run("systemctl start prometheus && sleep " + Side.WARM_UP.toSeconds());
+      assertThat(warmUp.exitCode()).as(warmUp.text()).isZero();
       return transcript.play(lab, "real");
     }
   }
@@ -90,6 +115,7 @@ class RealTranscriptTest {
 
   @AfterEach
   void stopLabs() {
-    labs.shutdownNow();
+    starting.shutdownNow();
+    playing.shutdownNow();
   }
 }
