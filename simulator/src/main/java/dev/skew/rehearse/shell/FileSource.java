@@ -27,6 +27,11 @@ public interface FileSource {
     return List.of();
   }
 
+  /** The directories that a host has lost. They are absent, whichever source lists them. */
+  default List<String> deletedDirectories(@Nullable NodeId host) {
+    return List.of();
+  }
+
   /**
    * Asked before every write, to any path.
    *
@@ -41,6 +46,11 @@ public interface FileSource {
 
   /** Asked before every removal of a file or directory tree, in the same way. */
   default Optional<Turn> remove(Call call, String path) throws FileException {
+    return Optional.empty();
+  }
+
+  /** Asked before a tool creates a directory that does not exist, in the same way. */
+  default Optional<Turn> createDirectory(Call call, String path) throws FileException {
     return Optional.empty();
   }
 }

@@ -135,7 +135,25 @@ public final class VirtualFiles {
     return Turn.print("");
   }
 
-  /** Creates a directory, and with {@code withParents} those above it, as {@code mkdir -p}. */
+  /**
+   * Creates a directory, and with {@code withParents} those above it, as {@code mkdir -p}. Returns
+   * a turn as {@link #write} does.
+   */
+  public Turn createDirectory(Call call, String path, boolean withParents) throws FileException {
+    String absolute = resolve(call, path);
+    if (find(call, absolute).isEmpty()) {
+      for (FileSource source : sources) {
+        Optional<Turn> handled = source.createDirectory(call, absolute);
+        if (handled.isPresent()) {
+          return handled.get();
+        }
+      }
+    }
+    makeDirectory(call, absolute, withParents);
+    return Turn.print("");
+  }
+
+  /** Creates a directory of the session, and does not ask the sources. */
   public void makeDirectory(Call call, String path, boolean withParents) throws FileException {
     String absolute = resolve(call, path);
     checkLength(absolute);
@@ -278,6 +296,9 @@ public final class VirtualFiles {
     sources.forEach(source -> source.files(host).forEach(file -> all.put(file.path(), file)));
     sources.forEach(
         source -> source.filesAt(host, accessed).forEach(file -> all.put(file.path(), file)));
+    sources.stream()
+        .flatMap(source -> source.deletedDirectories(host).stream())
+        .forEach(top -> all.keySet().removeIf(path -> isWithin(path, top)));
     for (VirtualFile file : List.copyOf(all.values())) {
       for (String above = parent(file.path()); !all.containsKey(above); above = parent(above)) {
         all.put(above, VirtualFile.directory(above, file.modifiedNanos()));

@@ -176,6 +176,28 @@ class StartupTest {
   }
 
   @Test
+  void aDeletedDirectoryIsGoneUntilRootCreatesIt() {
+    String chown = "ssh etcd-2 sudo chown etcd:etcd /var/lib/etcd";
+    String list = "ssh etcd-2 ls -l /var/lib";
+    try (EtcdShell shell = shell("dataOwnership: true")) {
+      assertThat(shell.type(chown)).contains("only chown -R");
+      shell.run(REMOVE, WIPE, "ssh etcd-2 sudo rm -rf /var/lib/etcd", "sleep 6", ADD + APPEND);
+
+      assertThat(shell.type(list)).doesNotContain("etcd");
+      assertThat(shell.type(chown))
+          .contains("chown: cannot access '/var/lib/etcd': No such file or directory");
+      assertThat(shell.type("ssh etcd-2 mkdir /var/lib/etcd")).contains("Permission denied");
+      assertThat(shell.type("ssh etcd-2 sudo mkdir -p /var/lib/etcd/member"))
+          .contains("create /var/lib/etcd first");
+
+      shell.run("ssh etcd-2 sudo mkdir /var/lib/etcd");
+      assertThat(shell.type(list)).containsPattern("root +root .* etcd");
+      assertThat(shell.type(START, LOG)).contains("error listing data dir");
+      shell.run(chown, START, "etcdctl --endpoints=etcd-2:2379 endpoint health");
+    }
+  }
+
+  @Test
   void withoutTheFileAnAddedMemberStartsByItself() {
     try (EtcdShell shell = shell("configFile: false")) {
       shell.run(ADD.replace("etcd-2", "etcd-3"), "sleep 5", "etcdctl endpoint health --cluster");

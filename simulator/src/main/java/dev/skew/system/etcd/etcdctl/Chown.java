@@ -23,7 +23,8 @@ record Chown(EtcdCluster cluster) implements Tool {
   private Turn run(Call call, Arguments args) {
     NodeId host = call.host();
     if (host == null
-        || !args.has("-R")
+        || !cluster.hasTools(host)
+        || !(args.has("-R") || cluster.site().software(host).isEmpty())
         || args.operands().size() != 2
         || !args.operand(0).matches("etcd(:(etcd)?)?|root(:(root)?)?")
         || !VirtualFiles.resolve(call, args.operand(1)).equals(DataFiles.DIRECTORY)) {
@@ -31,6 +32,10 @@ record Chown(EtcdCluster cluster) implements Tool {
           1,
           "chown: not supported; Skew simulates only chown -R etcd:etcd %s on a member"
               .formatted(DataFiles.DIRECTORY));
+    }
+    if (cluster.site().dataOwner(host) == DataOwner.NONE) {
+      return Turn.fail(
+          1, "chown: cannot access '" + args.operand(1) + "': No such file or directory");
     }
     if (!call.isRoot()) {
       return Turn.fail(

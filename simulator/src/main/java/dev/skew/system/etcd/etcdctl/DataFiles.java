@@ -48,6 +48,11 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
   }
 
   @Override
+  public List<String> deletedDirectories(@Nullable NodeId host) {
+    return host != null && isDeleted(host) ? List.of(DIRECTORY) : List.of();
+  }
+
+  @Override
   public Optional<Turn> write(Call call, String path, String text, boolean isAppend)
       throws FileException {
     if (isMember(call) && path.startsWith(MEMBER + "/")) {
@@ -73,6 +78,28 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
       line += " && chaos etcd chown --owner none --nodes " + call.host();
     }
     return Optional.of(Acts.of(line, "", call.tool() + ": "));
+  }
+
+  @Override
+  public Optional<Turn> createDirectory(Call call, String path) throws FileException {
+    NodeId host = call.host();
+    if (host == null || !isDeleted(host)) {
+      return Optional.empty();
+    }
+    if (path.startsWith(DIRECTORY + "/")) {
+      throw new FileException("Operation not supported (in Skew, create " + DIRECTORY + " first)");
+    }
+    if (!path.equals(DIRECTORY)) {
+      return Optional.empty();
+    }
+    if (!call.isRoot()) {
+      throw new FileException("Permission denied");
+    }
+    return Optional.of(Chown.change(host, DataOwner.ROOT));
+  }
+
+  private boolean isDeleted(NodeId host) {
+    return cluster.hasTools(host) && cluster.site().dataOwner(host) == DataOwner.NONE;
   }
 
   private boolean isMember(Call call) {

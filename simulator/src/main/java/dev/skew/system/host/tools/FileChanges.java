@@ -109,10 +109,7 @@ final class FileChanges {
     return mkdir.each(
         mkdir.requiredOperands(),
         "create directory",
-        path -> {
-          mkdir.files().makeDirectory(mkdir.call(), path, mkdir.args().has("-p"));
-          return Turn.print("");
-        });
+        path -> mkdir.files().createDirectory(mkdir.call(), path, mkdir.args().has("-p")));
   }
 
   private static Turn transfer(FileCall tool, boolean isMove) throws OptionException {
@@ -183,8 +180,7 @@ final class FileChanges {
               if (!file.isDirectory()) {
                 return tool.files().write(tool.call(), path, file.content().get(), false);
               }
-              tool.files().makeDirectory(tool.call(), path, true);
-              return Turn.print("");
+              return tool.files().createDirectory(tool.call(), path, true);
             })
         .andThen(answer -> Turn.done(ShellAnswer.failure(0, note).then(answer)));
   }
