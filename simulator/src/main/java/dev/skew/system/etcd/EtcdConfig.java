@@ -145,24 +145,12 @@ final class EtcdConfig {
   }
 
   private void set(String key, String value) {
-    String others =
-        file.text()
-            .lines()
-            .filter(line -> !line.strip().startsWith(key + "="))
-            .map(line -> line + "\n")
-            .collect(Collectors.joining());
-    file.setText(others + key + "=\"" + value + "\"\n");
+    file.setText(EnvironmentFile.with(file.text(), key, value));
   }
 
-  /** The last assignment counts, and etcd treats an empty variable as unset. */
+  /** etcd treats an empty variable as unset. */
   private static Map<String, String> values(String text) {
-    Map<String, String> values = new LinkedHashMap<>();
-    for (String line : text.lines().map(String::strip).toList()) {
-      String[] parts = line.split("=", 2);
-      if (parts.length == 2 && !line.startsWith("#") && !line.startsWith(";")) {
-        values.put(parts[0].strip(), parts[1].strip().replaceFirst("^([\"'])(.*)\\1$", "$2"));
-      }
-    }
+    Map<String, String> values = EnvironmentFile.variables(text);
     values.values().removeIf(String::isEmpty);
     return values;
   }

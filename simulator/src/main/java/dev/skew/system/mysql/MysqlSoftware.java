@@ -41,7 +41,9 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
     this.first = node;
     this.options =
         OptionFile.create(
-            ServerConfig.serverId(node.self()), node.view(nowNanos.getAsLong()).configured());
+            ServerConfig.serverId(node.self()),
+            node.view(nowNanos.getAsLong()).configured(),
+            config.version());
   }
 
   @Override
@@ -54,7 +56,7 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
     MysqlNode former = current;
     MysqlNode node = former == null ? first : former.afterCrash(lastDurable);
     current = node;
-    node.configure(OptionFile.variables(options.text()));
+    node.configure(OptionFile.variables(options.text(), config.version()));
     return new MysqlServer(
         context, node, disk, new LogSpace(availableBytes), config, leakIntervalNanos);
   }
@@ -70,7 +72,9 @@ final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> {
 
   /** Whether the server would be read-only if it started now. */
   boolean restartsReadOnly() {
-    return node().view(nowNanos.getAsLong()).restartsReadOnly(OptionFile.variables(options.text()));
+    return node()
+        .view(nowNanos.getAsLong())
+        .restartsReadOnly(OptionFile.variables(options.text(), config.version()));
   }
 
   /** Makes the binary log stop when this many bytes, those free on its filesystem, are used. */
