@@ -209,6 +209,9 @@ final class DataFaults {
     if (write.verb() == Verb.INSERT && isThere) {
       return Optional.of(MysqlReason.ROW_EXISTS.with(node.self().name(), key));
     }
+    if (write.verb() != Verb.DELETE && write.value().equals(node.rows().get(key))) {
+      return Optional.of(MysqlReason.ROW_UNCHANGED.with(node.self().name(), key));
+    }
     boolean needsRow = key.isEmpty() || write.verb() == Verb.UPDATE || write.verb() == Verb.DELETE;
     return needsRow && !isThere
         ? Optional.of(MysqlReason.NO_SUCH_ROW.with(node.self().name()))

@@ -27,6 +27,7 @@ enum MysqlReason implements ReasonCode {
   ACCOUNT_LOCKED("the account {0} is locked on {1}; unlock it first"),
   TRANSACTION_ALREADY_OPEN("{0} already has a long transaction"),
   ROW_EXISTS("{0} already has a row with the key {1}; choose another --key"),
+  ROW_UNCHANGED("the row {1} already has this value on {0}; choose another --value"),
   NO_SUCH_ROW("{0} has no such row; choose another --key, or inject the fault later");
 
   private final String template;

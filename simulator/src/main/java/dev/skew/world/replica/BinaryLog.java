@@ -160,7 +160,7 @@ final class BinaryLog {
     }
     LogPosition next = startOf(indexAt(from));
     return next.file() == from.file() && next.offset() < from.offset()
-        ? Optional.of(SqlError.positionInsideEvent())
+        ? Optional.of(SqlError.positionInsideEvent(from))
         : Optional.empty();
   }
 

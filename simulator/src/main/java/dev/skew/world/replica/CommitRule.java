@@ -10,6 +10,8 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +29,14 @@ final class CommitRule {
    * A transaction that is in the log and perhaps not on disk.
    *
    * @param client the workload client that waits for it
-   * @param session what another client does once it is committed; both are null for the applier
+   * @param session how another client learns the outcome; both are null for the applier
    */
   private record Pending(
       long index,
       LoggedTransaction transaction,
       @Nullable NodeId client,
       long request,
-      @Nullable Runnable session) {}
+      @Nullable Consumer<SqlError> session) {}
 
   /** A statement that changes nothing, if the log up to {@code index} comes to be committed. */
   private record Vain(long index, NodeId client, long request) {}
@@ -86,11 +88,12 @@ final class CommitRule {
    * A statement of a client that is not part of a workload.
    *
    * @param gtid {@code gtid_next}; null for the server's next own
+   * @param onEnded gets {@link SqlError#NONE} if the transaction is committed
    */
-  void onAdministered(RowChange change, @Nullable Gtid gtid, Runnable onCommitted) {
+  void onAdministered(RowChange change, @Nullable Gtid gtid, Consumer<SqlError> onEnded) {
     Gtid next = gtid == null ? new Gtid(context.self.name(), lastOwnNumber() + 1) : gtid;
     int bytes = EVENT_BYTES + change.key().length();
-    append(new LoggedTransaction(next, change, context.wallNanos(), bytes), null, 0, onCommitted);
+    append(new LoggedTransaction(next, change, context.wallNanos(), bytes), null, 0, onEnded);
   }
 
   /** What a replica executes it logs as well ({@code log_replica_updates}), as it stood. */
@@ -134,7 +137,7 @@ final class CommitRule {
       state.commitNext();
       if (done.session() != null) {
         context.note(new ReplicaEvent.AdminCommitted(context.self, done.transaction().gtid()));
-        done.session().run();
+        done.session().accept(SqlError.NONE);
         continue;
       }
       if (done.transaction().change().target() == Target.KV) {
@@ -196,7 +199,7 @@ final class CommitRule {
       if (each.client() != null) {
         context.connections.finish(each.client(), each.request());
       } else if (each.session() != null) {
-        each.session().run();
+        each.session().accept(SqlError.interrupted());
       }
     }
     vain.forEach(each -> context.connections.finish(each.client(), each.request()));
@@ -247,7 +250,7 @@ final class CommitRule {
       LoggedTransaction transaction,
       @Nullable NodeId client,
       long request,
-      @Nullable Runnable session) {
+      @Nullable Consumer<SqlError> session) {
     long index = state.log.append(transaction, context.wallNanos());
     pending.addLast(new Pending(index, transaction, client, request, session));
     if (blockedIndex == 0) {
@@ -281,14 +284,27 @@ final class CommitRule {
 
   /** Transactions before this one hold their rows' locks until they are committed. */
   boolean isThere(Target target, String key) {
+    return latest(target, key)
+        .map(change -> change.kind() != RowChange.Kind.DELETE)
+        .orElseGet(() -> state.has(target, key));
+  }
+
+  /** Whether a row of {@code app.kv} has a value once the pending transactions are committed. */
+  boolean hasValue(String key, String value) {
+    return latest(Target.KV, key)
+        .map(change -> value.equals(change.value()))
+        .orElseGet(() -> value.equals(state.table.get(key)));
+  }
+
+  private Optional<RowChange> latest(Target target, String key) {
     Iterator<Pending> latestFirst = pending.descendingIterator();
     while (latestFirst.hasNext()) {
       RowChange change = latestFirst.next().transaction().change();
       if (change.target() == target && change.key().equals(key)) {
-        return change.kind() != RowChange.Kind.DELETE;
+        return Optional.of(change);
       }
     }
-    return state.has(target, key);
+    return Optional.empty();
   }
 
   /** Estimated heap of the commits that wait for the disk. */

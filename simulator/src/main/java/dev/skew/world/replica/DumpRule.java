@@ -190,7 +190,9 @@ final class DumpRule {
     }
     String self = context.self.name();
     boolean ahead = had.lastOf(self) > state.synced().lastOf(self);
-    return ahead ? Optional.of(SqlError.moreThanSource()) : Optional.empty();
+    return ahead
+        ? Optional.of(SqlError.moreThanSource(context.settings.server().legacyProtocol()))
+        : Optional.empty();
   }
 
   private void send(NodeId replica, Dump dump) {

@@ -11,6 +11,7 @@ import dev.skew.world.replica.ServerThread.State;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The writes of clients that are not part of a workload: administrators and the heartbeat. */
 final class SessionRule {
@@ -57,7 +58,7 @@ final class SessionRule {
     if (!state.readOnly && !state.rebuilding && heartbeatIndex <= state.committedIndex) {
       String key = Integer.toString(serverId);
       Kind kind = commits.isThere(Target.HEARTBEAT, key) ? Kind.UPDATE : Kind.INSERT;
-      commits.onAdministered(new RowChange(kind, key, "", Target.HEARTBEAT), null, () -> {});
+      commits.onAdministered(new RowChange(kind, key, "", Target.HEARTBEAT), null, error -> {});
       heartbeatIndex = state.log.lastIndex();
     }
   }
@@ -83,7 +84,7 @@ final class SessionRule {
     } else if (statement instanceof Write write) {
       write(session, write);
     } else {
-      commits.onAdministered(RowChange.ALTER, null, () -> succeed(session, 0));
+      commits.onAdministered(RowChange.ALTER, null, ending(session, 0));
     }
   }
 
@@ -93,7 +94,7 @@ final class SessionRule {
       succeed(session, 0);
     } else {
       context.note(new ReplicaEvent.DataEdited(context.self));
-      commits.onAdministered(RowChange.EMPTY, gtid, () -> succeed(session, 0));
+      commits.onAdministered(RowChange.EMPTY, gtid, ending(session, 0));
     }
   }
 
@@ -121,6 +122,9 @@ final class SessionRule {
       fail(session, SqlError.duplicateEntry(key));
     } else if (!isThere && (verb == Verb.UPDATE || verb == Verb.DELETE)) {
       succeed(session, 0);
+    } else if (verb != Verb.DELETE && commits.hasValue(key, write.value())) {
+      // Row-based logging writes nothing for an unchanged row, although REPLACE counts it.
+      succeed(session, verb == Verb.REPLACE ? 1 : 0);
     } else {
       RowChange change =
           verb == Verb.DELETE
@@ -150,9 +154,13 @@ final class SessionRule {
       return;
     }
     for (int i = 0; i < changes.size(); i++) {
-      Runnable done = i == changes.size() - 1 ? () -> succeed(session, rows) : () -> {};
+      Consumer<SqlError> done = i == changes.size() - 1 ? ending(session, rows) : error -> {};
       commits.onAdministered(changes.get(i), null, done);
     }
+  }
+
+  private Consumer<SqlError> ending(Session session, int rows) {
+    return error -> end(session, new StatementResult(error.code() == 0 ? rows : 0, error));
   }
 
   private void succeed(Session session, int rows) {

@@ -126,8 +126,16 @@ public record SqlError(int code, String text) {
     return fatal("Client requested source to start replication from position > file size");
   }
 
-  static SqlError positionInsideEvent() {
-    return fatal("bogus data in log event");
+  /**
+   * The source reads 19 bytes as the header of an event, whose length is then usually too large.
+   * Before that, it has read the file's format description, which ends at 126.
+   */
+  static SqlError positionInsideEvent(LogPosition from) {
+    return fatal(
+        ("log event entry exceeded max_allowed_packet; Increase max_allowed_packet on source; the"
+                + " first event '%1$s' at %2$s, the last event read from './%1$s' at 126, the last"
+                + " byte read from './%1$s' at %3$s.")
+            .formatted(from.fileName(), from.offset(), from.offset() + 19));
   }
 
   /** A file that a replica asks for by name and position is purged. */
@@ -149,11 +157,20 @@ public record SqlError(int code, String text) {
   }
 
   /** {@code ER_REPLICA_HAS_MORE_GTIDS_THAN_SOURCE}. */
-  static SqlError moreThanSource() {
+  static SqlError moreThanSource(boolean isLegacy) {
     return fatal(
         "Replica has more GTIDs than the source has, using the source's SERVER_UUID. This may"
-            + " indicate that the end of the binary log was truncated or that the last binary log"
-            + " file was lost, e.g., after a power or disk failure when sync_binlog != 1.");
+            + " indicate that "
+            + (isLegacy
+                ? "the end of the binary log was truncated or that the last binary log file was"
+                    + " lost, e.g., after a power or disk failure when sync_binlog != 1."
+                // The doubled article is MySQL's.
+                : "the the last binary log file was truncated or lost, e.g., after a power failure"
+                    + " when sync_binlog != 1. The source may have rolled back transactions that"
+                    + " were already replicated to the replica. Replicate any transactions that"
+                    + " source has rolled back from replica to source, and/or commit empty"
+                    + " transactions on source to account for transactions that have been committed"
+                    + " on source but are not included in GTID_EXECUTED."));
   }
 
   /** {@code ER_OPTION_PREVENTS_STATEMENT}. */
@@ -192,7 +209,7 @@ public record SqlError(int code, String text) {
   }
 
   /** {@code ER_LOCK_WAIT_TIMEOUT}. */
-  static SqlError lockWaitTimeout() {
+  public static SqlError lockWaitTimeout() {
     return new SqlError(1205, "Lock wait timeout exceeded; try restarting transaction");
   }
 

@@ -126,6 +126,24 @@ class ResolutionTest {
         .containsExactly("mysql-0 would accept writes after a restart: read_only is not persisted");
   }
 
+  @Test
+  void aSemisynchronousPrimaryThatCommitsAloneIsNotRecovered() throws Exception {
+    String scenario =
+        at30s(
+            MYSQL + "replication: { server: { semiSync: true } }\n",
+            "chaos replication stop --nodes mysql-2");
+    String script =
+        """
+        35s mysql -h mysql-0 -e 'SET GLOBAL rpl_semi_sync_source_enabled = OFF'
+        40s mysql -h mysql-2 -e 'START REPLICA'
+        """;
+    String enable = "50s mysql -h mysql-0 -e 'SET GLOBAL rpl_semi_sync_source_enabled = ON'";
+
+    assertThat(outcome(after(2, scenario, script)).remaining())
+        .containsExactly("semisynchronous replication is off on mysql-0");
+    assertThat(outcome(after(2, scenario, script + enable)).remaining()).isEmpty();
+  }
+
   private static void assertGold(PlayedDrill drill) {
     assertThat(drill.answers()).allMatch(each -> each.answer().exitCode() == 0);
     assertThat(drill.score().earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);

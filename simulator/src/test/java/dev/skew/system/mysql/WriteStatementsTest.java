@@ -44,6 +44,14 @@ class WriteStatementsTest {
   }
 
   @Test
+  void anErrantWriteThatWouldChangeNothingIsRefused() {
+    desk.sql(0, "INSERT INTO kv VALUES ('a', 1); DO SLEEP(1)");
+
+    assertThat(desk.type("chaos mysql errant-write --op update --key a --value 1 --nodes mysql-1"))
+        .contains("already has this value");
+  }
+
+  @Test
   void aRowCanBeReplacedUpdatedAndDeleted() {
     String read = "; DO SLEEP(1); SELECT v FROM app.kv WHERE k = 'a'";
 

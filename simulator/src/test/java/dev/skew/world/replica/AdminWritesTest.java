@@ -139,6 +139,50 @@ class AdminWritesTest {
     assertThat(bench.node(0).differsFrom(bench.node(1))).isTrue();
   }
 
+  @Test
+  void aWriteThatLeavesItsRowUnchangedLogsNothing() {
+    bench.put(0, "a", "1");
+
+    assertThat(bench.execute(0, new Write(Verb.UPDATE, "a", "1", true, false)).rows()).isZero();
+    assertThat(bench.execute(0, new Write(Verb.REPLACE, "a", "1", true, false)).rows()).isOne();
+    assertThat(bench.node(0).executed().text()).isEqualTo("mysql-0:1");
+  }
+
+  @Test
+  void anUpdateComparesItsValueWithThatOfAPendingCommit() {
+    bench.put(0, "a", "1");
+
+    bench.administer(0, new ServerOrder.Execute(new Write(Verb.UPDATE, "a", "2", true, false)));
+
+    assertThat(bench.execute(0, new Write(Verb.UPDATE, "a", "1", true, false)).rows()).isOne();
+    assertThat(bench.node(0).rows()).containsEntry("a", "1");
+  }
+
+  @Test
+  void aWriteThatACloneDiscardsFails() {
+    bench.freezeDisk(1);
+    bench.administer(1, new ServerOrder.Execute(new Write(Verb.INSERT, "a", "x", true, true)));
+
+    bench.order(1, new ReplicaOrder.Rebuild());
+    bench.run(ofSeconds(1));
+
+    assertThat(bench.view(1).adminResult(1))
+        .contains(new StatementResult(0, SqlError.interrupted()));
+    assertThat(bench.node(1).rows()).isEmpty();
+  }
+
+  @Test
+  void aReplicaWithATransactionThatItsSourceNeverCommittedIsRefused() {
+    bench.order(1, new ReplicaOrder.Stop(ReplicaThread.IO));
+    bench.execute(1, new CommitEmpty(new Gtid("mysql-0", 9)));
+
+    bench.order(1, new ReplicaOrder.Start(ReplicaThread.IO));
+    bench.run(ofSeconds(1));
+
+    assertThat(bench.status(1).lastIoError().text())
+        .contains("more GTIDs than the source has", "are not included in GTID_EXECUTED.");
+  }
+
   private void conflict() {
     bench.execute(1, new Write(Verb.INSERT, "a", "x", false, true));
     bench.put(0, "a", "1");

@@ -134,7 +134,7 @@ class ConfigurationTest {
     "1, 4, ''",
     "2, 4, Could not find first",
     "1, 9999, > file size",
-    "1, 200, bogus data"
+    "1, 200, 'Increase max_allowed_packet on source; the first event ''binlog.000001'' at 200, the last event read from ''./binlog.000001'' at 126, the last byte read from ''./binlog.000001'' at 219.'"
   })
   void aPositionMustExistInTheSourcesLog(int file, long offset, String error) {
     bench.put(0, "a", "1");

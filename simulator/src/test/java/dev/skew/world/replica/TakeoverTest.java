@@ -321,7 +321,8 @@ class TakeoverTest {
     bench.run(MOMENT);
 
     assertThat(bench.status(2).lastIoError().code()).isEqualTo(13114);
-    assertThat(bench.status(2).lastIoError().text()).contains("more GTIDs than the source has");
+    assertThat(bench.status(2).lastIoError().text())
+        .contains("more GTIDs than the source has", "the end of the binary log was truncated");
   }
 
   @Test
