@@ -7,6 +7,7 @@ import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
 
 import dev.skew.kernel.Reason;
+import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.etcd.EtcdAct.Delete;
 import dev.skew.system.etcd.EtcdAct.GrantLease;
@@ -123,7 +124,7 @@ final class KeyCommands {
 
   private static Flag<String> text(String name, String help) {
     return new Flag<>(
-        name, "TEXT", KeyText::decode, KeyText::encode, "", help + ", percent-encoded");
+        name, "TEXT", KeyText::decode, PercentEncoding::encode, "", help + ", percent-encoded");
   }
 
   private static long lease(String text) {

@@ -98,9 +98,7 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
     boolean isAuto = server.view().channel().autoPosition();
     if (options.getOrDefault("source_auto_position", isAuto ? "1" : "0").equals("1")
         && options.keySet().stream().anyMatch(name -> name.matches(".*_log_(file|pos)"))) {
-      throw StatementException.error(
-          1776,
-          "Parameters SOURCE_LOG_FILE, SOURCE_LOG_POS, RELAY_LOG_FILE and RELAY_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active.");
+      throw new StatementException(ChannelOptions.POSITION_WITH_AUTO);
     }
     options.forEach((name, value) -> check(name, value, server));
     return options;

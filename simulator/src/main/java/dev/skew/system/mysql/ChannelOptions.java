@@ -27,6 +27,9 @@ record ChannelOptions(
     Optional<Integer> logOffset) {
 
   /** The first event of a file follows its magic number. */
+  static final String POSITION_WITH_AUTO =
+      "ERROR 1776 (HY000): Parameters SOURCE_LOG_FILE, SOURCE_LOG_POS, RELAY_LOG_FILE and RELAY_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active.";
+
   private static final int FIRST_OFFSET = 4;
 
   private static final Flag<Optional<String>> USER =
@@ -134,6 +137,6 @@ record ChannelOptions(
   Optional<Reason> refusal(SourceChannel channel) {
     return errorIf(
         (logFile.isPresent() || logOffset.isPresent()) && applyTo(channel).autoPosition(),
-        "ERROR 1776 (HY000): Parameters SOURCE_LOG_FILE, SOURCE_LOG_POS, RELAY_LOG_FILE and RELAY_LOG_POS cannot be set when SOURCE_AUTO_POSITION is active.");
+        POSITION_WITH_AUTO);
   }
 }

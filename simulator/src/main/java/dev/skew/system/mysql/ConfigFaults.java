@@ -111,7 +111,7 @@ final class ConfigFaults {
 
   private static Optional<Reason> refuseSet(ServerVariable variable, ServerView view) {
     return errorIf(
-        !variable.plugin().map(view::hasPlugin).orElse(true),
+        !GlobalVariables.exists(variable, view),
         "ERROR 1193 (HY000): Unknown system variable '" + variable.label() + "'");
   }
 

@@ -1,8 +1,7 @@
 package dev.skew.system.mysql;
 
 import dev.skew.rehearse.shell.Hosts;
-import dev.skew.world.host.Filesystem;
-import java.util.List;
+import dev.skew.world.host.Storage;
 
 /** How a full disk affects the statements of administrators and of the exporter. */
 final class FullDisk {
@@ -16,9 +15,8 @@ final class FullDisk {
 
   /** Whether the server cannot write a new file to its data directory. */
   static boolean hasNoSpace(Hosts hosts, ServerReport server) {
-    List<Filesystem> all =
-        hosts.premises().operatingSystem(server.node().self()).storage().filesystems();
-    return isSimulated(server) && all.get(all.size() - 1).availableBytes() == 0;
+    Storage storage = hosts.premises().operatingSystem(server.node().self()).storage();
+    return isSimulated(server) && storage.data().availableBytes() == 0;
   }
 
   private static boolean isSimulated(ServerReport server) {

@@ -4,6 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.replica.ServerVariable;
+import dev.skew.world.replica.ServerView;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,8 +41,8 @@ final class GlobalVariables {
 
   private GlobalVariables() {}
 
-  static boolean exists(ServerVariable variable, ServerReport server) {
-    return variable.plugin().map(server.view()::hasPlugin).orElse(true);
+  static boolean exists(ServerVariable variable, ServerView view) {
+    return variable.plugin().map(view::hasPlugin).orElse(true);
   }
 
   private static List<Reading> sessions() {

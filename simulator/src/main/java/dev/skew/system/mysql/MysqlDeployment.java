@@ -16,7 +16,6 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.check.CheckOptions;
-import dev.skew.world.host.Filesystem;
 import dev.skew.world.host.HostSpec;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.node.ServerSoftware;
@@ -93,14 +92,9 @@ final class MysqlDeployment extends Deployment {
         new MysqlSoftware(
             image -> cluster.newDisk(id, image), first, config, cluster.queue()::nowNanos);
     if (host.enforceLimits() && !replication.server().legacyProtocol()) {
-      software.limitLogTo(() -> availableBytes(id));
+      software.limitLogTo(() -> cluster.operatingSystem(id).storage().data().availableBytes());
     }
     return software;
-  }
-
-  private long availableBytes(NodeId node) {
-    List<Filesystem> all = cluster.operatingSystem(node).storage().filesystems();
-    return all.get(all.size() - 1).availableBytes();
   }
 
   private static ReplicaSettings settings(ReplicationSettings scenario) {

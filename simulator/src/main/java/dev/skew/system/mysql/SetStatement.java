@@ -136,7 +136,7 @@ record SetStatement(Hosts hosts, ClientSession session) {
       checkCanPersist(server);
     }
     ServerVariable variable = ServerVariable.named(name).orElseThrow(() -> unsupported(name));
-    if (!GlobalVariables.exists(variable, server)) {
+    if (!GlobalVariables.exists(variable, server.view())) {
       throw unknown(name);
     }
     long number = variable.isSwitch() ? (isOn(name, value) ? 1 : 0) : number(variable, value);

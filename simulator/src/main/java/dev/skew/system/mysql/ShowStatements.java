@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.replica.LogPosition;
 import dev.skew.world.replica.ServerThread;
 import dev.skew.world.replica.ServerVariable;
+import dev.skew.world.replica.SqlError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,9 +27,6 @@ record ShowStatements(
   /** At most a few wildcards, which bounds the time to match. */
   private static final String LIKE =
       "(?: (?:where variable_name )?like ['\"]((?:[\\w\\\\]*%){0,6}[\\w\\\\]*)['\"])?";
-
-  private static final String LOCK_WAIT_TIMEOUT =
-      "ERROR 1205 (HY000): Lock wait timeout exceeded; try restarting transaction";
 
   List<StatementForm> forms() {
     return List.of(
@@ -87,7 +85,7 @@ record ShowStatements(
             return Optional.of(StatementException.attempt(() -> query(query, now)));
           }
           return now.view().uptimeNanos() >= deadline
-              ? Optional.of(Turn.fail(1, LOCK_WAIT_TIMEOUT))
+              ? Optional.of(MysqlActs.failure(SqlError.lockWaitTimeout()))
               : Optional.empty();
         });
   }

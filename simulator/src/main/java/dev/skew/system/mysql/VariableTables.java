@@ -40,7 +40,7 @@ record VariableTables(ServerReport server) {
   ServerTable<?> info() {
     List<ServerVariable> variables =
         Stream.of(ServerVariable.values())
-            .filter(each -> GlobalVariables.exists(each, server))
+            .filter(each -> GlobalVariables.exists(each, server.view()))
             .sorted(Comparator.comparing(ServerVariable::label))
             .toList();
     return new ServerTable<>(variables)

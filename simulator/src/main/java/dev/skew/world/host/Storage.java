@@ -77,7 +77,7 @@ public final class Storage {
   }
 
   /** The filesystem that holds the server's data. */
-  Filesystem data() {
+  public Filesystem data() {
     List<Filesystem> all = filesystems();
     return all.get(all.size() - 1);
   }

@@ -2,6 +2,7 @@ package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
 
+import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
@@ -134,6 +135,6 @@ record EtcdWrites(EtcdClient client) {
     if (!KeyText.fits(text)) {
       throw CommandError.unsupported("a key or value this long; 600 bytes always fit");
     }
-    return text.isEmpty() ? "" : " --" + name + " " + KeyText.encode(text);
+    return text.isEmpty() ? "" : " --" + name + " " + PercentEncoding.encode(text);
   }
 }

@@ -9,16 +9,12 @@ public final class KeyText {
 
   private KeyText() {}
 
-  public static String encode(String text) {
-    return PercentEncoding.encode(text);
-  }
-
   public static String decode(String word) {
     return PercentEncoding.decode(word, MAX_LENGTH);
   }
 
   /** Whether two such texts fit into one line. */
   static boolean fits(String text) {
-    return encode(text).length() <= MAX_LENGTH;
+    return PercentEncoding.encode(text).length() <= MAX_LENGTH;
   }
 }
