@@ -84,6 +84,9 @@ final class StatementRule {
       connection.state = State.EXECUTING;
       context.counters.increment(ServerCounter.SELECTS);
       reads.onRead(client, request, get.key());
+      if (connection.isAbandoned) { // during its wait for a metadata lock
+        stopWaitingRead(client, request.id());
+      }
       return;
     }
     String key = operation.keys().get(0);
@@ -117,6 +120,10 @@ final class StatementRule {
       context.counters.increment(ServerCounter.CONNECTS_ABORTED);
     }
     context.connections.abandon(client, request);
+    stopWaitingRead(client, request);
+  }
+
+  private void stopWaitingRead(NodeId client, long request) {
     if (reads.onCancelled(client, request)) {
       context.connections.finish(client, request);
     }

@@ -62,8 +62,9 @@ class RandomCommandsTest {
           "replication start",
           "replication rebuild");
 
+  /** With seed 27, a read times out on a metadata lock and then waits for a stopped applier. */
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, Soak.ENABLED ? 60 : 4);
+    return Soak.ENABLED ? IntStream.rangeClosed(1, 60) : IntStream.of(1, 2, 3, 27);
   }
 
   @ParameterizedTest
