@@ -13,7 +13,6 @@ final class EnginePool {
       new EnginePool(Math.max(1, Integer.getInteger("skew.sql.processes", 4)), EngineCommand.HOST);
 
   private static final int STANDARD_MEGABYTES = SqlLimits.STANDARD.memoryMegabytes();
-  private static final int WAIT_SECONDS = 30;
 
   /** Another query usually ends sooner than a new process starts. */
   private static final int REUSE_MILLIS = 500;
@@ -34,8 +33,9 @@ final class EnginePool {
   EngineProcess borrow(SqlLimits limits) throws SqlQueryException {
     int megabytes = Math.max(STANDARD_MEGABYTES, limits.memoryMegabytes());
     try {
-      if (!permits.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
-        throw new SqlQueryException("all " + size + " SQL processes are busy; try again later");
+      if (!permits.tryAcquire(limits.maxWait().toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new SqlQueryException(
+            "all SQL processes are busy; try again, or raise -Dskew.sql.processes above " + size);
       }
       return reuseOrStart(megabytes);
     } catch (IOException e) {

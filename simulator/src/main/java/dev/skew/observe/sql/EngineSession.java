@@ -25,8 +25,12 @@ final class EngineSession implements AutoCloseable {
   /** Lets DuckDB's own timeout end a query first, which keeps the process usable. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
-  /** How DuckDB, the C++ runtime and the JVM report a failed allocation. */
-  private static final Pattern OUT_OF_MEMORY =
+  /** The type at the start of a DuckDB error. The rest of an error can quote the query. */
+  private static final Pattern MEMORY_ERROR =
+      Pattern.compile("Out of Memory Error: |\\{\"exception_type\":\"Out of Memory\"");
+
+  /** How DuckDB, the C++ runtime and the JVM report a failed allocation that ends the process. */
+  private static final Pattern MEMORY_CRASH =
       Pattern.compile(
           "\"exception_type\":\"Out of Memory\"|Out of Memory Error|std::bad_alloc|OutOfMemoryError"
               + "|could not allocate block|failed to (allocate|pin)");
@@ -156,7 +160,7 @@ final class EngineSession implements AutoCloseable {
               + Wire.MAX_REPLY_MEGABYTES
               + " MB; select fewer rows or shorter values");
     }
-    if (OUT_OF_MEMORY.matcher(message).find()) {
+    if (MEMORY_ERROR.matcher(message).lookingAt()) {
       process.stop();
       return new EngineException(Kind.MEMORY, message);
     }
@@ -171,7 +175,7 @@ final class EngineSession implements AutoCloseable {
       return new EngineException(exceeded, exceeded == Kind.TIME ? "no response" : "out of memory");
     }
     String output = process.errorOutput();
-    return OUT_OF_MEMORY.matcher(output).find()
+    return MEMORY_CRASH.matcher(output).find()
         ? new EngineException(Kind.MEMORY, output)
         : new EngineException(
             Kind.OTHER, "the SQL engine stopped (" + output + "); it may have run out of memory");

@@ -16,6 +16,7 @@ import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -36,7 +37,11 @@ final class Evidence {
 
   private static final int LOOKS_AT_ONCE = 1_000;
 
-  private static final SqlLimits LIMITS = new SqlLimits(1, 5, 512);
+  /**
+   * A check blocks a thread that a server shares among sandboxes, so it hardly waits for a SQL
+   * process. A check that fails is repeated when the checklist is next read.
+   */
+  private static final SqlLimits LIMITS = new SqlLimits(1, 5, 512, Duration.ofSeconds(1));
 
   private final SiteRecorder site;
   private final Monitoring monitoring;

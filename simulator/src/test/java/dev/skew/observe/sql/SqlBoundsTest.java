@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,39 @@ class SqlBoundsTest {
       })
   void otherHugeValuesAreRefused(String query) {
     assertThatThrownBy(() -> ask(query)).hasMessage(OUT_OF_MEMORY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT 'failed to allocate'::INT",
+        "SELECT error('std::bad_alloc')",
+        "SELECT \"Out of Memory Error: \"",
+        "SELECT error('{\"exception_type\":\"Out of Memory\"}')"
+      })
+  void anErrorThatQuotesTheQueryIsNotAMemoryError(String query) throws SqlQueryException {
+    EngineProcess process = idleProcess();
+
+    assertThatThrownBy(() -> ask(query))
+        .isInstanceOf(SqlQueryException.class)
+        .hasMessageNotContaining("memory limit");
+
+    assertThat(idleProcess()).isSameAs(process);
+  }
+
+  @Test
+  void aQueryFailsWithARemedyWhileAllProcessesAreBusy() throws SqlQueryException {
+    SqlLimits noWait = new SqlLimits(1, 120, 100, Duration.ZERO);
+    EngineProcess busy = pool.borrow(SMALL);
+    try {
+      assertThatThrownBy(() -> ask(pool, noWait, "SELECT 1"))
+          .hasMessage(
+              "all SQL processes are busy; try again, or raise -Dskew.sql.processes above 1");
+    } finally {
+      pool.giveBack(busy);
+    }
+
+    assertThat(ask(pool, noWait, "SELECT 1").rows()).containsExactly(List.of(1));
   }
 
   @Test
