@@ -56,7 +56,7 @@ public final class Acts {
       FaultScript script = FaultGrammar.parse(line);
       return act(
           script,
-          !script.isOperatorAct(),
+          script.needsTrainer(),
           outcome ->
               outcome.isDone()
                   ? Turn.print(outcome.said().isEmpty() ? "done" : outcome.said())

@@ -24,7 +24,7 @@ enum Role {
     } catch (FaultSyntaxException e) {
       throw Problem.badRequest(e);
     }
-    if (this == ON_CALL && !script.isOperatorAct()) {
+    if (this == ON_CALL && script.needsTrainer()) {
       throw new Problem(StatusCodes.FORBIDDEN, "only the trainer can inject faults: " + command);
     }
   }

@@ -23,6 +23,7 @@ public interface Fault {
 
   /**
    * Whether it is only the trace that a tool leaves in the metrics, and so no action in a drill.
+   * Only a trainer may type it.
    */
   default boolean isTelemetryOnly() {
     return false;

@@ -26,6 +26,15 @@ public record FaultScript(List<Step> steps) {
   }
 
   /**
+   * Whether only a trainer may type it: it injects a fault, or writes telemetry that a tool
+   * otherwise leaves.
+   */
+  public boolean needsTrainer() {
+    return !isOperatorAct()
+        || steps.stream().anyMatch(step -> step.command().fault().isTelemetryOnly());
+  }
+
+  /**
    * One command of a line.
    *
    * @param after how long after the line began
