@@ -229,13 +229,12 @@ public final class Monitoring implements RunListener {
     List<TelemetryTargets.Candidate> targets =
         new ArrayList<>(TelemetryTargets.candidates(cluster, true, profile()));
     List<Onlooker> onlookers = new ArrayList<>(List.of(manager, new Evaluations()));
-    boolean isDynamic = scenario.model().hasDynamicDiscovery();
-    if (isDynamic) { // a model with fixed targets keeps those of its release
+    if (scenario.model().hasKubeStateMetrics()) {
       KubernetesApi api = new KubernetesApi(cluster);
       targets.addAll(TelemetryTargets.kubeStateMetrics(cluster, api, profile()));
       onlookers.add(0, api);
     }
-    manager.start(targets, isDynamic);
+    manager.start(targets, scenario.model().hasDynamicDiscovery());
     return onlookers;
   }
 

@@ -115,6 +115,14 @@ public enum Model {
     };
   }
 
+  /** Whether kube-state-metrics is a scrape target, unless the monitoring profile drops it. */
+  public boolean hasKubeStateMetrics() {
+    return switch (this) {
+      case V1 -> false;
+      case V2, V3 -> true;
+    };
+  }
+
   /** Whether drills are scored by the state of the cluster, and run until they are resolved. */
   public boolean scoresOutcomes() {
     return switch (this) {

@@ -5,7 +5,6 @@ import static dev.skew.rehearse.simulation.Footprint.START_SECONDS;
 import static dev.skew.rehearse.simulation.Footprint.distinct;
 
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
@@ -37,7 +36,7 @@ public final class MemoryEstimate {
   private static final long SERIES_BYTES = 600;
   private static final long LABEL_BYTES = 8;
 
-  /** What node_exporter and kube-state-metrics export per machine, except in model 1. */
+  /** What node_exporter and kube-state-metrics export per machine, in models that have both. */
   private static final int HOST_SERIES = 130;
 
   private MemoryEstimate() {}
@@ -59,7 +58,7 @@ public final class MemoryEstimate {
       bytes += system.footprint().peerBytes(servers, allRequests);
       series +=
           system.footprint().series(servers)
-              + (scenario.model() == Model.V1 ? 0 : HOST_SERIES * servers);
+              + (scenario.model().hasKubeStateMetrics() ? HOST_SERIES * servers : 0);
     }
     return (long) (bytes + series * (SERIES_BYTES + extraLabels(scenario) * LABEL_BYTES));
   }

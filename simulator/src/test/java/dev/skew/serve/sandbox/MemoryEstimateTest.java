@@ -1,11 +1,13 @@
 package dev.skew.serve.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -49,6 +51,19 @@ class MemoryEstimateTest {
   void aLargeBusyClusterIsPredictedToNeedGigabytes() throws ScenarioException {
     assertThat(MemoryEstimate.initialBytes(read(STORE.formatted(990, 100_000, 10_000))))
         .isBetween(1_500_000_000L, 4_000_000_000L);
+  }
+
+  @Test
+  void hostSeriesCountOnlyInModelsWithKubeStateMetrics() throws ScenarioException {
+    long withHosts = bytesOfTenMoreServers(Model.V2);
+
+    assertThat(withHosts - bytesOfTenMoreServers(Model.V1)).isCloseTo(780_000, withinPercentage(5));
+    assertThat(bytesOfTenMoreServers(Model.V3)).isCloseTo(withHosts, withinPercentage(5));
+  }
+
+  private static long bytesOfTenMoreServers(Model model) throws ScenarioException {
+    return MemoryEstimate.initialBytes(ScenarioReader.read("a", STORE.formatted(15, 1, 1), model))
+        - MemoryEstimate.initialBytes(ScenarioReader.read("b", STORE.formatted(5, 1, 1), model));
   }
 
   @Test
