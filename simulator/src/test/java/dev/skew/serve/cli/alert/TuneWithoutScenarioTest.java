@@ -218,6 +218,6 @@ class TuneWithoutScenarioTest {
 
     assertThat(report.get("plan")).hasSize(7);
     assertThat(report.get("cutShort").asInt()).isZero();
-    assertThat(report.at("/all/faults").findValuesAsText("of")).hasSize(55).containsOnly("4");
+    assertThat(report.at("/all/faults").findValuesAsText("of")).hasSize(56).containsOnly("4");
   }
 }
