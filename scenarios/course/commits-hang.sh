@@ -9,9 +9,9 @@ else
   replica=$(mysql -h $NODE -Nse 'SHOW REPLICAS' | awk 'NR == 1 {print $2}')
   mysql -h $NODE -e 'SELECT @@binlog_expire_logs_seconds'
   retention=$(mysql -h $replica -Nse 'SELECT @@binlog_expire_logs_seconds')
-  # PURGE needs some space itself, and removes the deleted file from the index.
-  ssh $NODE sudo rm $(echo "$files" | grep -o '/.*binlog\.[0-9].*' | sort | head -1)
-  mysql -h $NODE -e "PURGE BINARY LOGS BEFORE NOW() - INTERVAL $retention SECOND; SET PERSIST binlog_expire_logs_seconds = $retention"
+  oldest=$(echo "$files" | grep -o '/.*binlog\.[0-9].*' | sort | head -1)
+  # PURGE needs some space itself. It follows at once, before the waiting commits take that space.
+  ssh $NODE "sudo rm $oldest && mysql -e 'PURGE BINARY LOGS BEFORE NOW() - INTERVAL $retention SECOND; SET PERSIST binlog_expire_logs_seconds = $retention'"
 fi
 
 ssh $NODE df -h /var/lib/mysql

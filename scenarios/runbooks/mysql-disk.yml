@@ -16,11 +16,10 @@ steps:
 - do: Restore the retention and purge what is older
   if: binary logs
   why: >-
-    PURGE itself hangs on a full disk, so delete the oldest log by hand first, but never the newest. A
-    replica that still needs a deleted log stops with error 1236, so check their lag.
-  run: |
-    ssh $NODE sudo rm $OLDEST
-    mysql -h $NODE -e "PURGE BINARY LOGS BEFORE NOW() - INTERVAL $KEEP SECOND; SET PERSIST binlog_expire_logs_seconds = $KEEP"
+    PURGE itself hangs on a full disk, so delete the oldest log by hand first, but never the newest. Purge
+    at once, before the waiting commits take the space. A replica that still needs a deleted log stops
+    with error 1236, so check their lag.
+  run: ssh $NODE "sudo rm $OLDEST && mysql -e 'PURGE BINARY LOGS BEFORE NOW() - INTERVAL $KEEP SECOND; SET PERSIST binlog_expire_logs_seconds = $KEEP'"
   done: { did: chaos mysql purge-binlogs }
 - do: Delete the file, if it does not belong to MySQL
   if: another file
