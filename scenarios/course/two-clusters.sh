@@ -1,5 +1,6 @@
 # Keeps the majority, copies the minority's keys to it, and adds the minority's members again.
-status=$(etcdctl endpoint status --cluster -w json)
+# With --cluster, etcdctl would list only the side of the member that it happens to reach.
+status=$(etcdctl endpoint status -w json)
 leader=$(echo "$status" | jq '.[] | select(.Endpoint | contains("etcd-0")) | .Status.leader')
 minority=$(echo "$status" | jq -r ".[] | select(.Status.leader != $leader) | .Endpoint" | grep -o 'etcd-[0-9]')
 first=$(echo "$minority" | head -1)

@@ -9,8 +9,8 @@ steps:
   run: kubectl patch deployment api-server -p '{"spec":{"replicas":0}}'
   done: { did: chaos writes freeze }
 - do: Identify the sides of the partition
-  why: Members with the same leader form one side. If only one side commits, resume writes and use the runbook multiple-leaders or no-leader.
-  run: etcdctl endpoint status --cluster -w table
+  why: Members with the same leader form one side. Do not add --cluster, which can list one side alone. If only one side commits, resume writes and use the runbook multiple-leaders or no-leader.
+  run: etcdctl endpoint status -w table
   done: { typed: endpoint status }
 - do: Determine which side has the majority
   why: If neither has, keep the one with the most acknowledged writes. KEEP is a member of that side, OTHER one of the other side, and MINORITY lists the other side.
